@@ -123,6 +123,13 @@ describe('text', () => {
     expect(decodeUtf8(encodeUtf8('\ufeffkey'))).toBe('\ufeffkey');
   });
 
+  test.each(['', '\0\x7f', 'a\x80', 'caf\xe9', '\u0141', 'k'.repeat(64), 'k'.repeat(65)])(
+    'short text has the bytes that any has: %j',
+    (text) => {
+      expect(encodeUtf8(text)).toEqual(new TextEncoder().encode(text));
+    },
+  );
+
   test.each(['\ud800', 'a\udc00b', '\udc00\ud800'])('a lone surrogate is refused: %j', (text) => {
     expect(() => encodeUtf8(text)).toThrow(expect.objectContaining({ code: 'CLORTHO_INVALID' }));
   });

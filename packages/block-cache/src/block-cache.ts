@@ -147,16 +147,7 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       resident.clear();
       flights.clear();
     },
-    stats: () => ({
-      hits,
-      misses,
-      loads,
-      evictions: resident.evictions,
-      inserted: resident.inserted,
-      bytes: resident.bytes,
-      entries: resident.entries,
-      bytesMax,
-    }),
+    stats: () => ({ hits, misses, loads, ...resident.counts(), bytesMax }),
   };
 }
 

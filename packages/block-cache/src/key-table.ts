@@ -16,9 +16,9 @@
 
 const SLOTS_MIN = 16;
 
-/** A table of `size` keys; see {@link keyTable}. */
+/** A table of `size()` keys; see {@link keyTable}. */
 export interface KeyTable<T> {
-  readonly size: number;
+  size(): number;
   /** Returns what `key` maps to, or `undefined`. */
   get(key: number): T | undefined;
   /** Maps `key`, a number other than NaN, to `value`. */
@@ -61,9 +61,7 @@ export function keyTable<T>(): KeyTable<T> {
   };
 
   return {
-    get size() {
-      return size;
-    },
+    size: () => size,
     get: (key) => values[find(key)],
     set(key, value) {
       let slot = find(key);

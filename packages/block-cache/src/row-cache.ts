@@ -89,6 +89,7 @@ export class RowCache {
   #slots: Uint32Array = new Uint32Array(0);
   #bytes: Uint8Array = new Uint8Array(0);
   #words: Uint32Array = new Uint32Array(0);
+  #view: DataView = new DataView(new ArrayBuffer(0));
   #doubles: Float64Array = new Float64Array(0);
   #oldest = 0;
   #next = 0;
@@ -122,9 +123,9 @@ export class RowCache {
   get bytes(): Uint8Array {
     return this.#bytes;
   }
-  /** The same memory as numbers: a value starts at one of them. */
-  get words(): Uint32Array {
-    return this.#words;
+  /** The same memory, for copying by words. */
+  get words(): DataView {
+    return this.#view;
   }
 
   /** Looks for a row by its space and its key, whose `hashBytes` hash is `low` and `high`. Tells whether it is there. */
@@ -172,27 +173,23 @@ export class RowCache {
   ): void {
     this.#found = -1;
     const known = this.#placeOf(space, key, low, high);
-    if (known >= 0) this.#clearSlot(low, known);
     const isAbsent = valueEnd < valueStart;
     const valueLength = isAbsent ? 0 : valueEnd - valueStart;
-    if (key.length > KEY_BYTES_MAX || valueLength > VALUE_BYTES_MAX) return;
     const sizes = key.length | (valueLength << VALUE_SHIFT) | (isAbsent ? ABSENT : 0);
-    const bytes = entryBytes(sizes);
-    if (bytes > this.#rowBytesMax) return;
-    if (this.#ringBytes === 0) this.#allocate(sizesOf(Math.min(FIRST_BYTES, totalOf(this.#all))));
-    this.#makeRoom(bytes);
-    const place = this.#next;
+    const fits =
+      key.length <= KEY_BYTES_MAX && valueLength <= VALUE_BYTES_MAX && entryBytes(sizes) <= this.#rowBytesMax;
+    // A row that is written again and again stays where it is, and pushes out no others.
+    const stays =
+      fits && known >= 0 && entryBytes(this.#words[known / 4 + SIZES] as number) === entryBytes(sizes);
+    if (known >= 0 && !stays) this.#clearSlot(low, known);
+    if (!fits) return;
+    const place = stays ? known : this.#append(space, key, low, high, sizes);
     const word = place >>> 2;
     this.#doubles[place >>> 3] = since;
     this.#doubles[(place >>> 3) + 1] = until;
-    this.#words[word + SIZES] = sizes;
-    this.#words[word + HASH] = low;
-    this.#words[word + SPACE] = space;
+    this.#words[word + SIZES] = sizes | ((this.#words[word + SIZES] as number) & FOUND);
     this.#words[word + MARK] = mark;
-    writeBytes(this.#bytes, place + HEADER_BYTES, key, 0, key.length);
     if (!isAbsent) writeBytes(this.#bytes, valueStartOf(place, sizes), valueBytes, valueStart, valueEnd);
-    this.#advance(bytes);
-    this.#setSlot(low, high, place);
     this.#inserted += 1;
   }
 
@@ -226,6 +223,22 @@ export class RowCache {
     };
   }
 
+  /** Makes the newest entry, with its key and its slot, and returns where it is. */
+  #append(space: number, key: Uint8Array, low: number, high: number, sizes: number): number {
+    const bytes = entryBytes(sizes);
+    if (this.#ringBytes === 0) this.#allocate(sizesOf(Math.min(FIRST_BYTES, totalOf(this.#all))));
+    this.#makeRoom(bytes);
+    const place = this.#next;
+    const word = place >>> 2;
+    this.#words[word + SIZES] = sizes;
+    this.#words[word + HASH] = low;
+    this.#words[word + SPACE] = space;
+    writeBytes(this.#bytes, place + HEADER_BYTES, key, 0, key.length);
+    this.#advance(bytes);
+    this.#setSlot(low, high, place);
+    return place;
+  }
+
   /** Sets memory aside, and begins anew. */
   #allocate({ ringBytes, buckets }: Sizes): void {
     const ring = new ArrayBuffer(ringBytes);
@@ -234,6 +247,7 @@ export class RowCache {
     this.#slots = new Uint32Array(buckets * BUCKET_WORDS);
     this.#bytes = new Uint8Array(ring);
     this.#words = new Uint32Array(ring);
+    this.#view = new DataView(ring);
     this.#doubles = new Float64Array(ring);
     this.#oldest = 0;
     this.#next = 0;
@@ -267,21 +281,26 @@ export class RowCache {
     return (low & (this.#buckets - 1)) * BUCKET_WORDS;
   }
 
-  /** Points a slot to an entry: a free one, or that of the oldest of the bucket's entries, rather one that was not found. */
   #setSlot(low: number, high: number, place: number): void {
+    const slot = this.#spareSlot(this.#bucketOf(low));
+    this.#slots[slot] = high;
+    this.#slots[slot + 1] = place / 8 + 1;
+  }
+
+  /** Returns a free slot of a bucket, or that of the oldest of its entries, rather one that was not found. */
+  #spareSlot(first: number): number {
     const slots = this.#slots;
-    const first = this.#bucketOf(low);
+    for (let slot = first; slot < first + BUCKET_WORDS; slot += WORDS_PER_SLOT)
+      if (slots[slot + 1] === 0) return slot;
     let chosen = first;
     let least = Number.POSITIVE_INFINITY;
     for (let slot = first; slot < first + BUCKET_WORDS; slot += WORDS_PER_SLOT) {
-      const taken = slots[slot + 1] as number;
-      const worth = taken === 0 ? Number.NEGATIVE_INFINITY : this.#worthOf((taken - 1) * 8);
+      const worth = this.#worthOf(((slots[slot + 1] as number) - 1) * 8);
       if (worth >= least) continue;
       least = worth;
       chosen = slot;
     }
-    slots[chosen] = high;
-    slots[chosen + 1] = place / 8 + 1;
+    return chosen;
   }
 
   /** Returns a number that is the higher the later an entry came, and positive if it was found. */

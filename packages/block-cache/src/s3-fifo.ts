@@ -29,12 +29,8 @@ const USES_TO_PROMOTE = 2;
 
 /** A synchronous weighted cache; see {@link s3Fifo}. */
 export interface S3Fifo<V> {
-  /** How many entries were pushed out by others. */
-  readonly evictions: number;
-  /** How many entries were taken in. */
-  readonly inserted: number;
-  readonly entries: number;
-  readonly bytes: number;
+  /** Returns how many entries were pushed out by others and taken in, and how many are there with what weight. */
+  counts(): Readonly<Record<'evictions' | 'inserted' | 'entries' | 'bytes', number>>;
   /** Returns the resident value and counts a use. */
   get(key: number): V | undefined;
   /** Tells whether the key has a resident value; that is no use of it. */
@@ -113,19 +109,14 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     return previous.queue === ghosts ? main : (previous.queue as EntryQueue<V>);
   };
 
+  // No getters: V8 keeps a literal that has one as a dictionary, and looks up every method by its name.
   return {
-    get evictions() {
-      return evictions;
-    },
-    get inserted() {
-      return inserted;
-    },
-    get entries() {
-      return small.entries + main.entries;
-    },
-    get bytes() {
-      return small.bytes + main.bytes;
-    },
+    counts: () => ({
+      evictions,
+      inserted,
+      bytes: small.bytes + main.bytes,
+      entries: small.entries + main.entries,
+    }),
     get(key) {
       const entry = known.get(key);
       if (entry === undefined || entry.queue === ghosts) return undefined;
@@ -168,7 +159,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     },
     deleteRange(first, end) {
       // A file's key space is far wider than its blocks: walk whichever is shorter.
-      if (end - first < known.size) {
+      if (end - first < known.size()) {
         for (let key = first; key < end; key += 1) this.delete(key);
         return;
       }

@@ -26,7 +26,7 @@ describe('a key table', () => {
             model.clear();
           }
           expect(table.get(each.key)).toBe(model.get(each.key));
-          expect(table.size).toBe(model.size);
+          expect(table.size()).toBe(model.size);
         }
         for (const each of steps) expect(table.get(each.key)).toBe(model.get(each.key));
       }),
@@ -42,7 +42,7 @@ describe('a key table', () => {
     for (let file = 0; file < 100; file += 2) {
       for (let block = 0; block < 200; block += 1) table.delete(file * 2 ** 21 + block);
     }
-    expect(table.size).toBe(10_000);
+    expect(table.size()).toBe(10_000);
     for (let file = 0; file < 100; file += 1) {
       for (let block = 0; block < 200; block += 1) {
         expect(table.get(file * 2 ** 21 + block)).toBe(file % 2 === 0 ? undefined : file + block);

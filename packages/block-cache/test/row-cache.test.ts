@@ -98,6 +98,20 @@ describe('RowCache', () => {
     expect(bytesMax).toBeLessThanOrEqual(100_000);
   });
 
+  it('pushes out nothing for a row that is written again and again', () => {
+    const cache = new RowCache({ bytesMax: 100_000 });
+    const known = (at: number): Known => ({
+      since: at,
+      until: at,
+      mark: at,
+      value: valueOf(97 + (at % 8), at),
+    });
+    put(cache, 1, keyOf(1), known(0));
+    for (let at = 1; at <= 5000; at += 1) put(cache, 1, keyOf(2), known(at));
+    expect(find(cache, 1, keyOf(1))).toEqual(known(0));
+    expect(find(cache, 1, keyOf(2))).toEqual(known(5000));
+  });
+
   it('begins small, and anew with all of its memory once that is full', () => {
     const cache = new RowCache({ bytesMax: 8 * 1024 * 1024 });
     const known = (number: number): Known => ({

@@ -180,9 +180,7 @@ export class Store {
       time: record.time,
       family: (name) => catalog.byName(name),
       source: {
-        get view() {
-          return keeper.view;
-        },
+        view: () => keeper.view,
         atLeast: ({ atLeast }) => keeper.atLeast(atLeast),
         close: (timestamp, read) => this.#settle(timestamp, read),
         replace: async (lost) => {
@@ -246,11 +244,13 @@ export class Store {
     call: 'write' | 'put' | 'del',
   ): Promise<WriteResult> {
     // Not `async`: that would keep the operations in memory until they are durable, though they were copied.
-    return new Promise((resolve) => {
+    try {
       checkNames(options, call);
       const request = this.#request(operations, options);
-      resolve(observedWrite(this.#parts.metrics, request.batch, () => this.#committer.submit(request)));
-    });
+      return observedWrite(this.#parts.metrics, request.batch, () => this.#committer.submit(request));
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
   /** Puts one value; see {@link Store.write}. With a condition, throws `CLORTHO_CONFLICT` if it does not hold. */

@@ -8,7 +8,7 @@
  * - Bounds of parts are those of the file or of the range; counts and times stay those of the whole object.
  */
 import { compareBytes } from '@clortho/base';
-import type { FileEntry } from './file-entry.ts';
+import { type FileEntry, fileWith } from './file-entry.ts';
 
 /** Keys `[lower, upper)`; without an upper bound if it is `undefined`. */
 export interface KeyBounds {
@@ -25,11 +25,10 @@ export function boundsOverlap(left: KeyBounds, right: KeyBounds): boolean {
 export function clipFile(file: FileEntry, range: KeyBounds): FileEntry | undefined {
   if (!boundsOverlap(file, range)) return undefined;
   const endsInside = file.upper !== undefined && !isBelow(range.upper ?? file.upper, file.upper);
-  return {
-    ...file,
+  return fileWith(file, {
     lower: compareBytes(file.lower, range.lower) < 0 ? range.lower : file.lower,
     upper: endsInside ? file.upper : range.upper,
-  };
+  });
 }
 
 function isBelow(key: Uint8Array, upper: Uint8Array | undefined): boolean {

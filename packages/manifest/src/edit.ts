@@ -8,7 +8,7 @@
  * - A token is unique to one attempt to change; it names the change on every shard that it spans.
  * - A file id is added once in the life of a shard.
  */
-import type { FileEntry, FileReference } from './file-entry.ts';
+import { type FileEntry, type FileReference, fileWith } from './file-entry.ts';
 
 /** One change of the file set of a shard. */
 export interface Edit {
@@ -33,7 +33,7 @@ export function withoutContent(edit: Edit, isRemoved: (id: string) => boolean): 
   if (!edit.added.some(isSpent)) return edit;
   return {
     ...edit,
-    added: edit.added.map((file) => (isSpent(file) ? { ...file, content: undefined } : file)),
+    added: edit.added.map((file) => (isSpent(file) ? fileWith(file, { content: undefined }) : file)),
   };
 }
 
@@ -44,7 +44,7 @@ export function stampEdit(edit: Edit, timestamp: number): Edit {
     timestamp,
     added: edit.added.map((file) =>
       file.uniform && file.level === 0
-        ? { ...file, run: timestamp, minTimestamp: timestamp, maxTimestamp: timestamp }
+        ? fileWith(file, { run: timestamp, minTimestamp: timestamp, maxTimestamp: timestamp })
         : file,
     ),
   };

@@ -56,6 +56,37 @@ export const BOUND_BYTES_MAX = 64;
 /** Statistics above this size stay in the file and out of the manifest. */
 export const STATISTIC_BYTES_MAX = 256;
 
+/**
+ * Returns a copy of an entry with some fields changed. All that are made here have one shape, which is that of decoded ones: V8 gives
+ * what is spread and extended a shape of its own each time, and whoever walks over files would look up every field by its name.
+ */
+export function fileWith(file: FileEntry, changes?: Partial<FileEntry>): FileEntry {
+  const copy = {
+    id: file.id,
+    family: file.family,
+    tier: file.tier,
+    level: file.level,
+    run: file.run,
+    bytes: file.bytes,
+    tailBytes: file.tailBytes,
+    blocks: file.blocks,
+    rows: file.rows,
+    deletes: file.deletes,
+    merges: file.merges,
+    rangeDeletes: file.rangeDeletes,
+    lower: file.lower,
+    upper: file.upper,
+    statistics: file.statistics,
+    uniform: file.uniform,
+    minTimestamp: file.minTimestamp,
+    maxTimestamp: file.maxTimestamp,
+    minEndTimestamp: file.minEndTimestamp,
+    maxEndTimestamp: file.maxEndTimestamp,
+    content: file.content,
+  } satisfies Required<FileEntry>;
+  return Object.assign(copy, changes);
+}
+
 /** Returns the key under which a file's bytes are stored. */
 export function objectKey(fileId: string): string {
   return `sst/${fileId}.sst`;

@@ -13,6 +13,7 @@ export {
   BOUND_BYTES_MAX,
   type FileEntry,
   type FileReference,
+  fileWith,
   lowerBound,
   manifestStatistics,
   objectKey,

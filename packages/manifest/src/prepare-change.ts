@@ -83,7 +83,7 @@ export async function prepareChange(
     expect: version,
     token: edit.token,
     value,
-    next: { ...next, headBytes: value.length, files },
+    next: { head: next.head, headBytes: value.length, files, folded: next.folded },
   };
 }
 

@@ -41,6 +41,7 @@ export {
 export type { BlockCache } from './reader/block-cache.ts';
 export type { SstCursorOptions } from './reader/cursor-options.ts';
 export { fileSource } from './reader/file-source.ts';
+export { FoundRow } from './reader/found-row.ts';
 export type { SstScanOptions } from './reader/scan-options.ts';
 export type { SstSource } from './reader/source.ts';
 export { type BlockFacts, Sst, type SstGetOptions, type SstOpenOptions } from './reader/sst.ts';

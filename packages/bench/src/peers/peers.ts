@@ -97,6 +97,18 @@ export const PEERS: readonly Peer[] = [
     persistent: true,
     driver: async () => (await import('./drivers/merged-commits.ts')).openMergedCommits,
   },
+  {
+    name: 'searched-commits',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./drivers/searched-commits.ts')).openSearchedCommits,
+  },
+  {
+    name: 'hashed-reads',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./drivers/hashed-reads.ts')).openHashedReads,
+  },
 ];
 
 /** Returns the peer of that name. */

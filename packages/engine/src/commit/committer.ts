@@ -31,6 +31,7 @@ import {
 } from '@clortho/base';
 import {
   type FileEntry,
+  fileWith,
   type ManifestContext,
   mintToken,
   objectKey,
@@ -389,7 +390,7 @@ export class Committer {
   async #put(file: EncodedRows, floor: string, isInHead: boolean): Promise<Upload> {
     const { ids, objects } = this.#context.manifest;
     const entry = file.entry(ids.mint(floor));
-    if (isInHead) return { file, entry: { ...entry, content: file.bytes } };
+    if (isInHead) return { file, entry: fileWith(entry, { content: file.bytes }) };
     await objects.put(objectKey(entry.id), file.bytes, { signal: this.#abandoned.signal });
     return { file, entry };
   }
@@ -510,7 +511,7 @@ export class Committer {
       this.#inSwap = [];
     }
     await Promise.all(
-      uploads.map(({ file, entry }) => tables.adopt({ ...entry, run: timestamp }, file.bytes)),
+      uploads.map(({ file, entry }) => tables.adopt(fileWith(entry, { run: timestamp }), file.bytes)),
     );
     const states = prepared.map(({ next }) => next);
     this.#tellReaders(uploads, timestamp, states);

@@ -73,7 +73,7 @@ export async function encodeRows(
     place: { shard, family },
     bytes: file,
     rows: order.length <= HELD_ROWS_MAX && rangeDeletes.length === 0 ? rows : undefined,
-    entry: (id) => fileEntryOf(summary, { ...tree, id }),
+    entry: (id) => fileEntryOf(summary, { id, ...tree }),
   };
 }
 

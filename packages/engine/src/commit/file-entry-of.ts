@@ -1,5 +1,5 @@
 /** From the summary of a finished SST to the entry that places it in a manifest. */
-import { type FileEntry, lowerBound, manifestStatistics, upperBound } from '@clortho/manifest';
+import { type FileEntry, fileWith, lowerBound, manifestStatistics, upperBound } from '@clortho/manifest';
 import type { SstSummary } from '@clortho/sst';
 
 /** Returns the entry of a file; `place` says what the file itself does not know. */
@@ -7,8 +7,7 @@ export function fileEntryOf(
   summary: SstSummary,
   place: Pick<FileEntry, 'id' | 'family' | 'tier' | 'level' | 'run' | 'uniform'>,
 ): FileEntry {
-  return {
-    ...place,
+  return fileWith({
     bytes: summary.bytes,
     tailBytes: summary.tailBytes,
     blocks: summary.blocks,
@@ -23,5 +22,6 @@ export function fileEntryOf(
     minEndTimestamp: summary.minEndTimestamp,
     maxEndTimestamp: summary.maxEndTimestamp,
     statistics: manifestStatistics(summary.statistics),
-  };
+    ...place,
+  });
 }

@@ -25,6 +25,7 @@ import {
 import {
   allFiles,
   type FileEntry,
+  fileWith,
   lowerBound,
   type ManifestContext,
   mintToken,
@@ -113,7 +114,7 @@ export async function runMerge(
         first !== undefined && chunks.length === 1 ? first : await copyInTurns(chunks, manifest.clock);
       const entry = await outputs.add(
         bytes,
-        (id) => ({ ...fileEntryOf(summary, { ...place, id }), ...bounds }),
+        (id) => fileWith(fileEntryOf(summary, { id, ...place }), bounds),
         signal,
       );
       // The output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
@@ -204,7 +205,17 @@ async function commitPlan(
         [...ids].map((id) => ({ id, family: record.number, tier })),
       );
       const token = mintToken(manifest.random);
-      return [{ state, edit: { token, timestamp: 0, added: [...added, ...replacement.left], removed } }];
+      return [
+        {
+          state,
+          edit: {
+            token,
+            timestamp: 0,
+            added: [...added, ...replacement.left.map((file) => fileWith(file))],
+            removed,
+          },
+        },
+      ];
     });
     if (isDone) return isValid ? added : undefined;
     await keeper.refresh();

@@ -464,7 +464,7 @@ export class Compactor {
     const now = look.now();
     const decide = (pins: readonly number[]): Plan => {
       const work = [...this.#jobsIn(place).map((job) => job.work), ...look.leftAlone(state)];
-      return strategy({ ...judged(state, place.family, files, pins), now, restMicros, ...underWay(work) });
+      return strategy({ now, restMicros, ...judged(state, place.family, files, pins), ...underWay(work) });
     };
     if (decide([]).kind === 'nothing') {
       // What is due after the jobs that are under way shows when they end.

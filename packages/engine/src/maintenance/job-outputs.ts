@@ -14,7 +14,7 @@
  * - An output gets a new id as soon as the floor is seen to rise, not only when the merge goes on.
  */
 import { ClorthoError, isClorthoError, limiter } from '@clortho/base';
-import { type FileEntry, type ManifestContext, objectKey } from '@clortho/manifest';
+import { type FileEntry, fileWith, type ManifestContext, objectKey } from '@clortho/manifest';
 
 /** How many files are copied at a time: each is in memory as a whole. */
 const COPIES_MAX = 4;
@@ -102,6 +102,6 @@ export class JobOutputs {
         cause: error,
       });
     }
-    return { ...entry, id };
+    return fileWith(entry, { id });
   }
 }

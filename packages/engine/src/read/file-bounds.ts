@@ -18,12 +18,29 @@ export function cursorWithin(sst: Sst, file: FileEntry, predicate?: MayMatch): S
 
 /** Tells whether `key` lies within the bounds of the file. */
 export function holdsKey(file: Pick<FileEntry, 'lower' | 'upper'>, key: Uint8Array): boolean {
-  return compareBytes(file.lower, key) <= 0 && isBelowUpper(file, key);
+  return isFromLower(file, key) && isBelowUpper(file, key);
 }
 
 /** Tells whether the bounds of the file and the interval have keys in common. */
 export function overlaps(file: FileEntry, { start, end }: KeyInterval): boolean {
   return (end === undefined || compareBytes(file.lower, end) < 0) && isBelowUpper(file, start);
+}
+
+/** Returns the place of the first file of Current whose upper bound is above `key`. */
+export function firstReaching(current: readonly FileEntry[], key: Uint8Array): number {
+  let low = 0;
+  let high = current.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isBelowUpper(current[middle] as FileEntry, key)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** Tells whether `key` lies at or above the lower bound of the file. */
+export function isFromLower(file: Pick<FileEntry, 'lower'>, key: Uint8Array): boolean {
+  return compareBytes(file.lower, key) <= 0;
 }
 
 /** Tells whether `key` lies below the upper bound of the file. */

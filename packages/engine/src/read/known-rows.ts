@@ -35,7 +35,7 @@ const NO_CHAIN = 0;
 /** Larger values are not worth a copy: to find them is the least of what a read does. */
 const VALUE_BYTES_MAX = 4096;
 /** For so many bytes of rows it is remembered of one key that it was missed, in 4 bytes. */
-const BYTES_PER_MISSED = 128;
+const BYTES_PER_MISSED = 1024;
 /** The part of the budget for filters of what was written. */
 const WRITTEN_FRACTION = 1 / 32;
 
@@ -97,12 +97,11 @@ export class KnownRows {
   ): OwnBytes | null | undefined {
     if (!isSteady(family)) return undefined;
     const rows = this.#rows;
-    const { low, high } = hash;
-    if (!rows.find(family.record.number, key, low, high)) return undefined;
+    if (!rows.find(family.record.number, key, hash.low | 0, hash.high | 0)) return undefined;
     if (asOf < rows.since || (asOf > rows.until && !this.#holdsUpTo(files, asOf, key, hash)))
       return undefined;
     if (rows.valueEnd < rows.valueStart) return null;
-    return valueOfWords(rows.words, rows.bytes, rows.valueStart, rows.valueEnd);
+    return valueOfWords(rows.words, rows.valueStart, rows.valueEnd);
   }
 
   /**
@@ -118,14 +117,20 @@ export class KnownRows {
     this.#rows.put(family.record.number, key, low, high, time.asOf, time.asOf, chain, EMPTY_BYTES, 0, -1);
   }
 
-  /** Takes in what a lookup of a key came to; in place of others only if the key was missed before, lately. */
-  note({ family, files, time }: LookupTarget, key: Uint8Array, resolved: Resolved): void {
-    const { timestamp, valueBytes, valueStart, valueEnd } = resolved;
+  /** Tells whether a row that was looked up is worth noting: in place of others only if its key was missed before, lately. */
+  wants({ low, high }: Hash64): boolean {
+    return !this.#rows.isFull || this.#rows.mayHold(low | 0, high | 0) || this.#wasMissed(low | 0, high | 0);
+  }
+
+  /** Takes in what a lookup of a key came to. `hash` is that of the key. */
+  note(
+    { family, files, time }: LookupTarget,
+    key: Uint8Array,
+    { low, high }: Hash64,
+    found: Omit<Resolved, 'owned'>,
+  ): void {
+    const { timestamp, valueBytes, valueStart, valueEnd } = found;
     if (!isSteady(family) || valueEnd - valueStart > VALUE_BYTES_MAX) return;
-    const hash = this.#hash;
-    hashBytes(key, 0, key.length, hash);
-    const { low, high } = hash;
-    if (this.#rows.isFull && !this.#rows.mayHold(low, high) && !this.#wasMissed(low, high)) return;
     const { chain, commits } = this.#stateOf(files);
     // We may have been told of a commit on the key after the state that was read, when the row was not here yet.
     const mark = time.latest && time.asOf >= commits.last ? chain : NO_CHAIN;
@@ -151,12 +156,11 @@ export class KnownRows {
       this.#written.add(low, high, timestamp);
       if (!this.#rows.mayHold(low, high)) continue;
       const key = bytes.subarray(keyStart, keyEnd);
-      if (!this.#rows.remove(number, key, low, high) || kinds[row] !== PUT) continue;
       const folded = values.get(operation);
       const [value, start, end] =
         folded === undefined ? [bytes, keyEnd, valueEnds[operation] as number] : [folded, 0, folded.length];
-      if (end - start > VALUE_BYTES_MAX) continue;
-      this.#rows.put(number, key, low, high, timestamp, timestamp, chain, value, start, end);
+      if (kinds[row] !== PUT || end - start > VALUE_BYTES_MAX) this.#rows.remove(number, key, low, high);
+      else this.#rows.put(number, key, low, high, timestamp, timestamp, chain, value, start, end);
     }
     if (commits.toldFrom === NEVER) commits.toldFrom = timestamp;
     commits.last = Math.max(commits.last, timestamp);
@@ -165,7 +169,7 @@ export class KnownRows {
   /** Returns a timestamp above which no commit that led to `files` wrote the key with this hash; `NEVER` says nothing. */
   writtenUpTo(files: FamilyFiles, { low, high }: Hash64): number {
     const { toldFrom } = this.#stateOf(files).commits;
-    return toldFrom === NEVER ? NEVER : Math.max(toldFrom, this.#written.writtenUpTo(low, high));
+    return toldFrom === NEVER ? NEVER : Math.max(toldFrom, this.#written.writtenUpTo(low | 0, high | 0));
   }
 
   /** Looks at a change of the view, to tell which of the files that it leads to continue a chain, and what we were not told of. */
@@ -242,7 +246,7 @@ export class KnownRows {
 }
 
 /** Tells whether a row of the family stays until another one takes its place. */
-function isSteady({ record }: Family): boolean {
+export function isSteady({ record }: Family): boolean {
   return record.kind === 'kv' && record.ttlMs === 0 && record.filter === undefined;
 }
 

@@ -10,14 +10,14 @@
  * - A read at or above every commit of the shard never looks at History.
  * - A file is opened only if its key range, its times and then its filter allow the key.
  */
-import { compareBytes, EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
+import { EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
 import { abortable } from '../abortable.ts';
 import type { Family } from '../catalog/family.ts';
 import type { Tables } from '../view/tables.ts';
-import { holdsKey, isBelowUpper } from './file-bounds.ts';
+import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
 import { rangeDeletesOf } from './range-deletes.ts';
 import { isSuperseded, type ReadTime } from './read-time.ts';
 
@@ -170,7 +170,7 @@ export class Lookup {
     for (;;) {
       while (this.#next < this.#tier.length) {
         const file = this.#tier[this.#next++] as FileEntry;
-        if (this.#sorted && compareBytes(file.lower, this.#key) > 0) break;
+        if (this.#sorted && !isFromLower(file, this.#key)) break;
         if (file.rows > 0 && this.#mayHold(file, time)) return file;
       }
       if (this.#tiersLeft === 0) return undefined;
@@ -185,15 +185,8 @@ export class Lookup {
 
   /** Sets the tier to current, from the first file whose upper bound is above the key. */
   #enterCurrent(current: readonly FileEntry[]): void {
-    let low = 0;
-    let high = current.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (isBelowUpper(current[middle] as FileEntry, this.#key)) high = middle;
-      else low = middle + 1;
-    }
     this.#tier = current;
-    this.#next = low;
+    this.#next = firstReaching(current, this.#key);
     this.#sorted = true;
   }
 

@@ -24,7 +24,7 @@ import {
   settledTimestamp,
   shardPosition,
 } from '@clortho/manifest';
-import { NEVER } from '@clortho/sst';
+import { BLOCKED, NEVER, ROW } from '@clortho/sst';
 import { abortable } from '../abortable.ts';
 import type { Bytes, HistoryEntry, HistoryOptions, OwnBytes, ReadOptions, ScanOptions } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
@@ -37,8 +37,9 @@ import { overlapping } from '../overlapping.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
-import type { KnownRows } from './known-rows.ts';
+import { isSteady, type KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
+import { PlainLookup } from './plain-lookup.ts';
 import { isWorthAnother, RangeScan, ReadCounts, type ScanStart } from './range-scan.ts';
 import { readHistory } from './read-history.ts';
 import type { ReadTime } from './read-time.ts';
@@ -46,12 +47,12 @@ import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup
 import { Scan, type ScanObserver } from './scan.ts';
 import { checkedAsOf, latestTime, nowOf, pastTime, truncated } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
-import { valueOf } from './value-of.ts';
+import { valueOf, valueOfWords } from './value-of.ts';
 
 /** Where a reader gets its views from. */
 export interface ViewSource {
-  /** The view that a call reads which asks for nothing else. */
-  readonly view: StoreView;
+  /** Returns the view that a call reads which asks for nothing else. */
+  view(): StoreView;
   /** Returns a view in which `atLeast` holds. */
   atLeast(options: Pick<ReadOptions, 'atLeast'>): Promise<StoreView>;
   /** Returns a view in which `timestamp` is settled on every shard that is read. */
@@ -59,6 +60,9 @@ export interface ViewSource {
   /** Returns a newer view after `lost` vanished, or throws it. */
   replace(lost: VanishedFile): Promise<StoreView>;
 }
+
+/** What memory has to say of a key: its value, that it has none, or nothing. */
+type Peeked = OwnBytes | undefined | typeof NOT_RESIDENT;
 
 /** What a reader needs. */
 export interface ReaderContext {
@@ -97,18 +101,22 @@ const KEYS_AT_ONCE_MAX = 1000;
 /** See the module. */
 export class Reader {
   readonly #context: ReaderContext;
+  readonly #plain: PlainLookup;
   readonly #spare: Lookup[] = [];
   /** Of the key that is looked for. */
   readonly #hash: Hash64 = { low: 0, high: 0 };
   /** Makes a value of what a lookup found, and notes it. */
   readonly #valueOf: UseFound<OwnBytes> = (resolved, target, key) => {
-    this.#context.known.note(target, key, resolved);
+    const { known } = this.#context;
+    hashBytes(key, 0, key.length, this.#hash);
+    if (known.wants(this.#hash)) known.note(target, key, this.#hash, resolved);
     return valueOf(resolved);
   };
 
   /** Creates a reader. */
   constructor(context: ReaderContext) {
     this.#context = context;
+    this.#plain = new PlainLookup(context.tables);
   }
 
   /**
@@ -170,7 +178,7 @@ export class Reader {
   }
 
   /** Returns the newest value if memory can answer, else NOT_RESIDENT. */
-  peek(key: Bytes, familyName: string | undefined): OwnBytes | undefined | typeof NOT_RESIDENT {
+  peek(key: Bytes, familyName: string | undefined): Peeked {
     if (this.#context.turns.refreshed !== undefined) return NOT_RESIDENT;
     return this.#findNewest(keyBytes(key), this.#context.family(familyName));
   }
@@ -252,16 +260,16 @@ export class Reader {
   }
 
   /** Returns what `get` would if memory can answer, else NOT_RESIDENT. */
-  #find(key: Uint8Array, family: Family, options: ReadOptions): OwnBytes | undefined | typeof NOT_RESIDENT {
+  #find(key: Uint8Array, family: Family, options: ReadOptions): Peeked {
     if (options.asOf === undefined && options.atLeast === undefined) return this.#findNewest(key, family);
     const start = this.#startNow(options, key);
     return start === undefined ? NOT_RESIDENT : this.#peekAt(start, family, key, this.#nowOf(family));
   }
 
   /** The read that is made most: what is known is told without anything being allocated but the value. */
-  #findNewest(key: Uint8Array, family: Family): OwnBytes | undefined | typeof NOT_RESIDENT {
+  #findNewest(key: Uint8Array, family: Family): Peeked {
     const { source, known } = this.#context;
-    const state = stateOf(source.view, key);
+    const state = stateOf(source.view(), key);
     const hash = this.#hash;
     hashBytes(key, 0, key.length, hash);
     const value = known.get(family, filesOf(state, family), state.head.upper, key, hash);
@@ -269,12 +277,7 @@ export class Reader {
     return this.#peek(this.#target(state, family, latestTime(state, this.#nowOf(family))), key, hash);
   }
 
-  #peekAt(
-    { view, timestamp }: ScanStart,
-    family: Family,
-    key: Uint8Array,
-    now: number,
-  ): OwnBytes | undefined | typeof NOT_RESIDENT {
+  #peekAt({ view, timestamp }: ScanStart, family: Family, key: Uint8Array, now: number): Peeked {
     const state = stateOf(view, key);
     const target = this.#target(state, family, timeOf(state, family, timestamp, now));
     const hash = this.#hash;
@@ -283,14 +286,33 @@ export class Reader {
     return value === undefined ? this.#peek(target, key, hash) : (value ?? undefined);
   }
 
-  #peek(target: LookupTarget, key: Uint8Array, hash: Hash64): OwnBytes | undefined | typeof NOT_RESIDENT {
+  #peek(target: LookupTarget, key: Uint8Array, hash: Hash64): Peeked {
+    const { known } = this.#context;
+    const writtenUpTo = known.writtenUpTo(target.files, hash);
+    const isPlain = target.time.latest && isSteady(target.family);
+    let value: Peeked = isPlain ? this.#peekPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
+    if (value === NOT_RESIDENT) value = this.#peekVersions(target, key, hash, writtenUpTo);
+    if (value === undefined) known.noteAbsent(target, key, hash);
+    return value;
+  }
+
+  #peekPlain(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
+    const { known } = this.#context;
+    const { found } = this.#plain;
+    try {
+      const step = this.#plain.find(target.files, key, hash, writtenUpTo);
+      if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
+      if (known.wants(hash)) known.note(target, key, hash, found);
+      return valueOfWords(found.valueWords, found.valueStart, found.valueEnd);
+    } finally {
+      found.clear();
+    }
+  }
+
+  #peekVersions(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
     const lookup = this.#spare.pop() ?? new Lookup();
     try {
-      const { known } = this.#context;
-      const writtenUpTo = known.writtenUpTo(target.files, hash);
-      const found = peekLookup(lookup, target, key, hash, writtenUpTo, this.#valueOf);
-      if (found === undefined) known.noteAbsent(target, key, hash);
-      return found;
+      return peekLookup(lookup, target, key, hash, writtenUpTo, this.#valueOf);
     } finally {
       lookup.end();
       this.#keep(lookup);
@@ -382,7 +404,7 @@ export class Reader {
   #startNow({ asOf, atLeast }: ReadOptions, read: Uint8Array | KeysRead): ScanStart | undefined {
     const { time, clock, source, turns } = this.#context;
     if (atLeast !== undefined || turns.refreshed !== undefined) return undefined;
-    const { view } = source;
+    const view = source.view();
     if (asOf === undefined) return { view, timestamp: undefined };
     if (time === 'external' && isBeyond(view, asOf)) return undefined;
     const timestamp = checkedAsOf(asOf, view, time, clock);

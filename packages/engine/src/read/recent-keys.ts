@@ -13,15 +13,15 @@
  */
 import { NEVER } from '@clortho/sst';
 
-/** Two are set for a key: of the others, a few in a hundred seem to be there when a filter is full. */
+/** Three are set for a key, in one word: of the others, one in a hundred seems to be there when a filter is full. */
 const BITS_PER_KEY = 16;
 
 /** See the module. */
 export class RecentKeys {
   /** How many words a filter has, a power of two. */
   readonly #words: number;
-  #newer: Uint32Array | undefined;
-  #older: Uint32Array | undefined;
+  /** The words of both filters in turns, so that a key has one place of memory: the newer one's, the older one's. */
+  #filters: Int32Array | undefined;
   /** All keys that were written above this timestamp are in the newer filter, … */
   #newerFrom = 0;
   /** … and above this one in either. */
@@ -36,38 +36,37 @@ export class RecentKeys {
 
   /** Takes in a key by its hash. Timestamps may come in any order. */
   add(low: number, high: number, timestamp: number): void {
-    if (this.#newer === undefined || this.#count >= (this.#words * 32) / BITS_PER_KEY) this.#turn();
-    const filter = this.#newer as Uint32Array;
-    const mask = this.#words - 1;
-    const [one, other] = [(low >>> 5) & mask, (high >>> 5) & mask];
-    filter[one] = (filter[one] as number) | (1 << (low & 31));
-    filter[other] = (filter[other] as number) | (1 << (high & 31));
+    this.#filters ??= new Int32Array(2 * this.#words);
+    const filters = this.#filters;
+    if (this.#count >= (this.#words * 32) / BITS_PER_KEY) this.#turn(filters);
+    const newer = 2 * (low & (this.#words - 1));
+    filters[newer] = (filters[newer] as number) | bitsOf(high);
     this.#count += 1;
     if (timestamp > this.#last) this.#last = timestamp;
   }
 
   /** Returns a timestamp above which the key with this hash was not taken in; `NEVER` if it may have been just now. */
   writtenUpTo(low: number, high: number): number {
-    if (this.#has(this.#newer, low, high)) return NEVER;
-    return this.#has(this.#older, low, high) ? this.#newerFrom : this.#olderFrom;
+    const filters = this.#filters;
+    if (filters === undefined) return 0;
+    const newer = 2 * (low & (this.#words - 1));
+    const bits = bitsOf(high);
+    if (((filters[newer] as number) & bits) === bits) return NEVER;
+    return ((filters[newer + 1] as number) & bits) === bits ? this.#newerFrom : this.#olderFrom;
   }
 
   /** Begins another filter. What comes from now on above the last timestamp so far will be in it. */
-  #turn(): void {
-    const spare = this.#older?.fill(0) ?? new Uint32Array(this.#words);
-    this.#older = this.#newer;
+  #turn(filters: Int32Array): void {
+    for (let newer = 0; newer < filters.length; newer += 2) {
+      filters[newer + 1] = filters[newer] as number;
+      filters[newer] = 0;
+    }
     this.#olderFrom = this.#newerFrom;
-    this.#newer = spare;
     this.#newerFrom = this.#last;
     this.#count = 0;
   }
+}
 
-  #has(filter: Uint32Array | undefined, low: number, high: number): boolean {
-    if (filter === undefined) return false;
-    const mask = this.#words - 1;
-    return (
-      (((filter[(low >>> 5) & mask] as number) >>> (low & 31)) & 1) === 1 &&
-      (((filter[(high >>> 5) & mask] as number) >>> (high & 31)) & 1) === 1
-    );
-  }
+function bitsOf(high: number): number {
+  return (1 << (high >>> 27)) | (1 << ((high >>> 22) & 31)) | (1 << ((high >>> 17) & 31));
 }

@@ -9,7 +9,7 @@
  * - A slab cannot be transferred to another thread, which would take the other values in it away.
  */
 import { markAsUntransferable } from 'node:worker_threads';
-import { copyBytes, writeBytes } from '@clortho/base';
+import { copyBytes, writeBytes, writeWords } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import type { OwnBytes } from '../api.ts';
 
@@ -19,7 +19,7 @@ const SHARED_BYTES_MAX = 1024;
 
 let memory = newMemory();
 let slab = new Uint8Array(memory);
-let slabWords = new Uint32Array(memory);
+let slabWords = new DataView(memory);
 let used = 0;
 
 /** Returns a value as bytes that the caller owns. */
@@ -33,15 +33,13 @@ export function valueOf({ valueBytes, valueStart, valueEnd, owned }: Resolved): 
   return new Uint8Array(memory, start, length);
 }
 
-/** Returns `bytes[start, end)` as {@link valueOf} does; `start` is a multiple of four, and `words` the same memory. */
-export function valueOfWords(words: Uint32Array, bytes: Uint8Array, start: number, end: number): OwnBytes {
+/** Returns `words[start, end)` as {@link valueOf} does, without a view of them being made for the copy. */
+export function valueOfWords(words: DataView, start: number, end: number): OwnBytes {
   const length = end - start;
-  if (length > SHARED_BYTES_MAX) return copyBytes(bytes, start, end) as OwnBytes;
+  if (length > SHARED_BYTES_MAX)
+    return copyBytes(new Uint8Array(words.buffer, words.byteOffset + start, length)) as OwnBytes;
   const slabStart = reserve(length);
-  const first = start >>> 2;
-  const to = slabStart >>> 2;
-  const count = (length + 3) >>> 2;
-  for (let index = 0; index < count; index += 1) slabWords[to + index] = words[first + index] as number;
+  writeWords(slabWords, slabStart, words, start, end);
   return new Uint8Array(memory, slabStart, length);
 }
 
@@ -50,7 +48,7 @@ function reserve(length: number): number {
   if (used + length > SLAB_BYTES) {
     memory = newMemory();
     slab = new Uint8Array(memory);
-    slabWords = new Uint32Array(memory);
+    slabWords = new DataView(memory);
     used = 0;
   }
   const start = used;

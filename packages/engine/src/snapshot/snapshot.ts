@@ -89,7 +89,7 @@ export class Snapshot {
         sleep: (ms, signal, options) => clock.sleep(ms, signal, options),
       },
       source: {
-        view,
+        view: () => view,
         atLeast: async () => view,
         close: async (timestamp) => {
           const facts = `asOf=${timestamp} snapshot=${settledEverywhere(view)}`;

@@ -139,6 +139,7 @@ function untimed({ reader, clock }: TransactionContext): number {
 }
 
 function readerOf({ reader }: TransactionContext, time: number, replace: ViewSource['replace']): Reader {
-  const { view, atLeast, close } = reader.source;
-  return readerAt({ ...reader, source: { view, atLeast, close, replace } }, time);
+  const { atLeast, close } = reader.source;
+  const view = reader.source.view();
+  return readerAt({ ...reader, source: { view: () => view, atLeast, close, replace } }, time);
 }

@@ -11,11 +11,14 @@
  */
 import type { Integers } from '../column/integers.ts';
 import { KEY_START, type Keys, keysWeight, ROW_NUMBERS, VALUE_START } from '../column/keys.ts';
-import { countBefore, firstRowOf } from '../column/search-keys.ts';
+import { countBefore, hasKeyAt, likelyRowOf } from '../column/search-keys.ts';
 import type { RowKind } from '../row.ts';
 
 /** What an object and its typed arrays cost besides their elements, roughly. */
-const OVERHEAD_BYTES = 600;
+const OVERHEAD_BYTES = 680;
+
+/** Takes bytes that are read only to have the processor fetch them beside others: JavaScript has no prefetch, and what is not used is not read. */
+const fetched = new Int32Array(1);
 
 /** The rows of one data block; see {@link Sst.cursor} for reading them in order. */
 export class Block implements Keys {
@@ -27,6 +30,8 @@ export class Block implements Keys {
   readonly keyBytes: Uint8Array;
   /** The array that has the values. */
   readonly valueBytes: Uint8Array;
+  /** The same memory, for copying by words. */
+  readonly valueWords: DataView;
   /** What a cache charges for the block, in bytes. */
   readonly weight: number;
   readonly #timestamps: Integers;
@@ -45,6 +50,7 @@ export class Block implements Keys {
     this.table = keys.table;
     this.keyBytes = keys.keyBytes;
     this.valueBytes = valueBytes;
+    this.valueWords = new DataView(valueBytes.buffer, valueBytes.byteOffset, valueBytes.length);
     this.#timestamps = timestamps;
     this.#timestampValues = timestamps.values;
     this.#endValues = ends.values;
@@ -111,7 +117,23 @@ export class Block implements Keys {
    * key above.
    */
   lowerBound(key: Uint8Array, timestamp: number): number {
-    const row = firstRowOf(this, this.#timestamps, key, timestamp);
-    return row >= 0 ? row : countBefore(this, this.#timestamps, key, timestamp, false);
+    const row = likelyRowOf(this, key);
+    if (hasKeyAt(this, row, key) && this.timestampAt(row) <= timestamp) return row;
+    return countBefore(this, this.#timestamps, key, timestamp, false);
+  }
+
+  /** Returns the first row of `key`; if it has none, `~row` of the row that it would be. */
+  find(key: Uint8Array): number {
+    const { table, keyBytes, valueWords } = this;
+    fetched[0] = (table[table.length - 1] as number) + keyBytes.length + valueWords.getUint8(0) + this.#kind;
+    const likely = likelyRowOf(this, key);
+    const start = this.valueStartAt(likely);
+    const end = this.valueStartAt(likely + 1);
+    if (start < end)
+      fetched[0] =
+        valueWords.getUint8(start) + valueWords.getUint8((start + end) >>> 1) + valueWords.getUint8(end - 1);
+    if (hasKeyAt(this, likely, key)) return likely;
+    const row = countBefore(this, this.#timestamps, key, Number.POSITIVE_INFINITY, false);
+    return row < this.rows && hasKeyAt(this, row, key) ? row : ~row;
   }
 }

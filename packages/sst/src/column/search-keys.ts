@@ -25,15 +25,9 @@ export function countBefore(
   const stem = compareSlices(key, 0, length < shared ? length : shared, keyBytes, base, base + shared);
   if (stem !== 0) return stem < 0 ? 0 : rows;
   const window = windowOf(key, shared, length);
-  let low = 0;
-  let high = rows;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((table[middle * ROW_NUMBERS] as number) < window) low = middle + 1;
-    else high = middle;
-  }
+  let low = countBelow(table, 0, ROW_NUMBERS, rows, window);
   // Rows of one window are told apart by whole keys: so far, then, among twice as many, until one is beyond.
-  high = rows;
+  let high = rows;
   for (let step = 1; low + step <= rows; step *= 2) {
     const last = low + step - 1;
     if (
@@ -55,34 +49,48 @@ export function countBefore(
 }
 
 /**
- * Returns the first row of `key` if there is one that is not later than `timestamp`, else -1, which says nothing. Finds what is there
- * with half as many places of memory to wait for, one after the other, as {@link countBefore}.
+ * Returns the one row that is the first of `key` as a rule: the first whose window is not below the key's, or the last of all. It
+ * is that row if it has the key. Takes half as many places of memory to wait for, one after the other, as {@link countBefore}.
  */
-export function firstRowOf(keys: Keys, timestamps: Integers, key: Uint8Array, timestamp: number): number {
-  const { keyBytes, table, shared, rows } = keys;
+export function likelyRowOf(keys: Keys, key: Uint8Array): number {
+  const { table, shared, rows } = keys;
   const window = windowOf(key, shared, key.length);
-  const fences = (rows + 1) * ROW_NUMBERS;
-  let low = 0;
-  let high = Math.ceil(rows / FENCE_ROWS);
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((table[fences + middle] as number) < window) low = middle + 1;
-    else high = middle;
-  }
-  high = Math.min(low * FENCE_ROWS, rows);
-  low = Math.max(0, low - 1) * FENCE_ROWS;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((table[middle * ROW_NUMBERS] as number) < window) low = middle + 1;
-    else high = middle;
-  }
-  const at = low * ROW_NUMBERS;
-  if (low === rows || table[at] !== window) return -1;
-  const start = (table[at + KEY_START] as number) | 0;
+  const fence = countBelow(table, (rows + 1) * ROW_NUMBERS, 1, Math.ceil(rows / FENCE_ROWS), window);
+  const first = Math.max(0, fence - 1) * FENCE_ROWS;
+  const end = Math.min(first + FENCE_ROWS, rows);
+  // All are looked at: what does not depend on each other is fetched at the same time.
+  let row = first;
+  for (let at = first; at < end; at += 1) row += Number((table[at * ROW_NUMBERS] as number) < window);
+  return Math.min(row, rows - 1);
+}
+
+/** Tells whether a row has `key`. */
+export function hasKeyAt({ keyBytes, table }: Keys, row: number, key: Uint8Array): boolean {
+  const at = row * ROW_NUMBERS + KEY_START;
+  const start = (table[at] as number) | 0;
   const length = key.length;
-  if (((table[at + ROW_NUMBERS + KEY_START] as number) | 0) - start !== length) return -1;
-  for (let index = length - 1; index >= 0; index -= 1) if (keyBytes[start + index] !== key[index]) return -1;
-  return integerAt(timestamps, low) <= timestamp ? low : -1;
+  if (((table[at + ROW_NUMBERS] as number) | 0) - start !== length) return false;
+  for (let index = length - 1; index >= 0; index -= 1)
+    if (keyBytes[start + index] !== key[index]) return false;
+  return true;
+}
+
+/** Returns how many of `count` ascending windows, `stride` apart from `start` on, are below `window`. */
+function countBelow(
+  table: Uint32Array,
+  start: number,
+  stride: number,
+  count: number,
+  window: number,
+): number {
+  let low = 0;
+  let high = count;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((table[start + middle * stride] as number) < window) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 /** Tells whether a row, whose key has the shared bytes as `key` does, comes before the place. */

@@ -14,12 +14,13 @@ import { keyStartAt } from '../column/keys.ts';
 import { tailBytesOf } from '../file/footer.ts';
 import { type BlockColumns, readBlockColumns } from '../inspect/read-block-columns.ts';
 import { BLOCK_BYTES_MAX } from '../limits.ts';
-import { BLOCKED, type RangeDelete, ROW, type Row, type RowPosition } from '../row.ts';
+import { BLOCKED, END, type RangeDelete, ROW, type Row, type RowPosition, type Step } from '../row.ts';
 import { type SstSummary, summaryOf } from '../summary.ts';
 import type { BlockCache } from './block-cache.ts';
 import { BlockReader, type FileBytes } from './block-reader.ts';
 import type { SstCursorOptions } from './cursor-options.ts';
 import { fileSource } from './file-source.ts';
+import type { FoundRow } from './found-row.ts';
 import type { SstScanOptions } from './scan-options.ts';
 import { scanRows } from './scan-rows.ts';
 import type { SstSource } from './source.ts';
@@ -166,9 +167,9 @@ export class Sst {
     return Sst.open(fileSource(handle), { ...options, size }, signal);
   }
 
-  /** Tells whether a key may have rows here, by its `hashBytes` hash; range deletes are not asked. */
+  /** Tells whether a key may have rows here, by the halves of its `hashBytes` hash, with or without a sign; range deletes are not asked. */
   mayContain(low: number, high: number): boolean {
-    return this.#tail.filter.mayContain(low, high);
+    return this.#tail.filter.mayContain(low >>> 0, high >>> 0);
   }
 
   /**
@@ -205,6 +206,32 @@ export class Sst {
     const answer = step === ROW ? this.#visible(cursor, key, asOf) : undefined;
     cursor.release();
     return step === BLOCKED ? BLOCKED : answer;
+  }
+
+  /**
+   * Looks for the newest row of a key, of whatever kind, and copies nothing: {@link ROW} if `found` shows it, {@link END} if the key has
+   * no row, {@link BLOCKED} if a block must be loaded first. Neither the filter nor range deletes nor ends of rows are asked.
+   *
+   * @throws {ClorthoError} `CLORTHO_CORRUPT`.
+   */
+  findNewest(key: Uint8Array, found: FoundRow): Step {
+    const { index } = this.#tail;
+    // A key that is beyond the rows of its block may begin the next one.
+    for (
+      let ordinal = Math.max(0, index.find(key, Number.POSITIVE_INFINITY));
+      ordinal < index.blocks;
+      ordinal += 1
+    ) {
+      const block = this.#blocks.resident(ordinal);
+      if (block === undefined) return BLOCKED;
+      const row = block.find(key);
+      if (row >= 0) {
+        found.show(block, row);
+        return ROW;
+      }
+      if (~row < block.rows) break;
+    }
+    return END;
   }
 
   /**

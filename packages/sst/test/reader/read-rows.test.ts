@@ -2,8 +2,9 @@ import { compareBytes, startsWith } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { minMax } from '../../src/collector/min-max.ts';
+import { FoundRow } from '../../src/reader/found-row.ts';
 import { Sst } from '../../src/reader/sst.ts';
-import { BLOCKED, NEVER, PUT, type Row } from '../../src/row.ts';
+import { BLOCKED, END, NEVER, PUT, ROW, type Row } from '../../src/row.ts';
 import { encodeSst } from '../../src/writer/encode-sst.ts';
 import {
   compareRows,
@@ -44,6 +45,41 @@ async function openBoth(bytes: Uint8Array): Promise<Sst[]> {
     await Sst.open(sourceOf(bytes), { size, cache }),
   ];
 }
+
+describe('findNewest', () => {
+  it('shows the first row of a key, whichever block it begins or ends', () => {
+    fc.assert(
+      fc.property(rowsArbitrary(), shapeArbitrary, fc.array(keyArbitrary), (rows, shape, others) => {
+        const sst = Sst.openBytes(encodeSst(rows, shape).bytes, { cache: { cache: mapCache(), file: 1 } });
+        const found = new FoundRow();
+        for (const key of [...rows.map((row) => row.key), ...others]) {
+          const newest = rows.find((row) => compareBytes(row.key, key) === 0);
+          expect(sst.findNewest(key, found)).toBe(newest === undefined ? END : ROW);
+          if (newest === undefined) continue;
+          const { kind, timestamp, valueWords, valueStart, valueEnd } = found;
+          const value = new Uint8Array(
+            valueWords.buffer,
+            valueWords.byteOffset + valueStart,
+            valueEnd - valueStart,
+          );
+          expect(textOf({ ...newest, kind, timestamp, value })).toBe(textOf(newest));
+        }
+      }),
+    );
+  });
+
+  it('is blocked until the block is loaded', async () => {
+    const key = text.encode('k');
+    const { bytes } = encodeSst([{ key, timestamp: 1, kind: PUT, value: key }]);
+    const sst = await Sst.open(sourceOf(bytes), {
+      size: bytes.length,
+      cache: { cache: mapCache(), file: 1 },
+    });
+    expect(sst.findNewest(key, new FoundRow())).toBe(BLOCKED);
+    await sst.get(key);
+    expect(sst.findNewest(key, new FoundRow())).toBe(ROW);
+  });
+});
 
 describe('get', () => {
   it('gives the version that is visible at a time', async () => {

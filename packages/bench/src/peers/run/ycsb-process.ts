@@ -1,5 +1,5 @@
 /** A process that runs the core workloads of YCSB on a loaded store, for 256 callers, every write durable. */
-import { seededRandom } from '@clortho/base';
+import { encodeUtf8, hash32, seededRandom } from '@clortho/base';
 import { KEY_BYTES } from '../../workload/rows.ts';
 import { beSubject } from '../../workload/subject.ts';
 import type { Driver, Key, Value } from '../driver.ts';
@@ -52,7 +52,8 @@ interface Caller {
 /** Draws what will be asked for before the time begins. Each round goes on where the last one ended. */
 function prepare(records: Records, workload: string, seed: number): (seconds: number) => Promise<number> {
   const { driver } = records;
-  const random = seededRandom(seed);
+  // With one seed for all, a workload would ask for the records that the one before has just brought into caches.
+  const random = seededRandom(hash32(encodeUtf8(`${workload} ${seed}`)));
   const { kinds, numbers, rows } = ycsbChoices(workload, records.count, DRAWN, random);
   const callers = Array.from(
     { length: YCSB_CALLERS },

@@ -5,6 +5,7 @@ const COMMITTER = 'engine/dist/commit/committer.js';
 const STORE = 'engine/dist/store.js';
 const SNAPSHOT = 'engine/dist/snapshot/snapshot.js';
 const KNOWN_ROWS = 'engine/dist/read/known-rows.js';
+const PLAIN_LOOKUP = 'engine/dist/read/plain-lookup.js';
 const CLOSING =
   'return changeShards(manifest, keeper, (state) => (isOpenOn(state) ? { floor: timestamp } : undefined));';
 
@@ -99,9 +100,9 @@ export const READ_MUTANTS: readonly Mutant[] = [
       },
       {
         file: SNAPSHOT,
-        find: `                view,
+        find: `                view: () => view,
                 atLeast: async () => view,`,
-        replace: `                get view() { return context.keeper.view; },
+        replace: `                view: () => context.keeper.view,
                 atLeast: async () => context.keeper.view,`,
       },
       {
@@ -166,6 +167,11 @@ export const READ_MUTANTS: readonly Mutant[] = [
     edits: [
       { file: KNOWN_ROWS, find: 'Math.max(toldFrom, this.#written', replace: 'Math.max(0, this.#written' },
     ],
+    runsMax: 600,
+  },
+  {
+    name: 'a lookup of the newest row takes a delete for a value',
+    edits: [{ file: PLAIN_LOOKUP, find: 'this.found.kind !== PUT', replace: 'false' }],
     runsMax: 600,
   },
   {

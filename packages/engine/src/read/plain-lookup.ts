@@ -1,0 +1,76 @@
+/**
+ * The lookup that is made most: the newest row of a key, among puts and deletes that are in memory.
+ *
+ *     delta runs, newest first  ->  current         the first row of the key decides
+ *
+ * No versions are gathered and no cursor is moved; the row is left where it lies. Whatever needs more (an operand, a range delete, a
+ * file or a block that has to be loaded) is left to `lookup.ts`.
+ *
+ * Invariants:
+ * - Where it decides, it decides as `lookup.ts` does for the newest state of a family whose rows do not end by themselves.
+ */
+import type { Hash64 } from '@clortho/base';
+import type { FamilyFiles, FileEntry } from '@clortho/manifest';
+import { BLOCKED, END, FoundRow, PUT, ROW, type Step } from '@clortho/sst';
+import type { Tables } from '../view/tables.ts';
+import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
+
+/** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
+const FOUND_IN_A_ROW = 8;
+
+/** See the module. */
+export class PlainLookup {
+  /** The row that was found last; whoever asked clears it. */
+  readonly found: FoundRow = new FoundRow();
+  readonly #tables: Tables;
+  /** How many more keys are to be found in current before the next one is expected there. */
+  #doubt = FOUND_IN_A_ROW;
+
+  /** Looks into the files that are open in `tables`. */
+  constructor(tables: Tables) {
+    this.#tables = tables;
+  }
+
+  /**
+   * Returns ROW if the key has a value, END if it has none, BLOCKED if that cannot be told here. `hash` is that of the key, and above
+   * `writtenUpTo` nobody has written it.
+   */
+  find({ delta, current }: FamilyFiles, key: Uint8Array, hash: Hash64, writtenUpTo: number): Step {
+    let step = this.#findInDelta(delta, key, hash, writtenUpTo);
+    if (step === END) step = this.#findInCurrent(current, key, hash);
+    return step === ROW && this.found.kind !== PUT ? END : step;
+  }
+
+  #findInDelta(delta: readonly FileEntry[], key: Uint8Array, hash: Hash64, writtenUpTo: number): Step {
+    let step: Step = END;
+    for (let at = 0; at < delta.length; at += 1) {
+      const file = delta[at] as FileEntry;
+      // Another file of the run that has the row may have a range delete over it; those of older runs cannot.
+      if (step !== END && file.run !== (delta[at - 1] as FileEntry).run) break;
+      if (file.rangeDeletes > 0 && holdsKey(file, key)) return BLOCKED;
+      if (step === END && file.minTimestamp <= writtenUpTo && holdsKey(file, key))
+        step = this.#findIn(file, key, hash, false);
+    }
+    return step;
+  }
+
+  #findInCurrent(current: readonly FileEntry[], key: Uint8Array, hash: Hash64): Step {
+    let step: Step = END;
+    // Bounds that were shortened may overlap.
+    for (let at = firstReaching(current, key); step === END && at < current.length; at += 1) {
+      const file = current[at] as FileEntry;
+      if (!isFromLower(file, key)) break;
+      step = this.#findIn(file, key, hash, this.#doubt === 0);
+    }
+    this.#doubt = step === ROW ? Math.max(0, this.#doubt - 1) : FOUND_IN_A_ROW;
+    return step;
+  }
+
+  #findIn(file: FileEntry, key: Uint8Array, hash: Hash64, isExpected: boolean): Step {
+    const sst = this.#tables.get(file);
+    if (sst === undefined) return BLOCKED;
+    // Numbers with a sign are passed as they are; larger ones would be allocated.
+    if (!isExpected && !sst.mayContain(hash.low | 0, hash.high | 0)) return END;
+    return file.merges > 0 ? BLOCKED : sst.findNewest(key, this.found);
+  }
+}

@@ -1,0 +1,134 @@
+/** The lookup of newest rows, over runs whose files have wider bounds than rows, as long keys and splits leave them. */
+import { EMPTY_BYTES, encodeUtf8, hashBytes } from '@clortho/base';
+import type { FamilyFiles, FileEntry } from '@clortho/manifest';
+import {
+  BLOCKED,
+  DELETE,
+  END,
+  encodeSst,
+  MERGE,
+  NEVER,
+  PUT,
+  type RangeDelete,
+  type Row,
+  type RowKind,
+  Sst,
+} from '@clortho/sst';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { fileEntryOf } from '../../src/commit/file-entry-of.ts';
+import { open } from '../../src/index.ts';
+import { PlainLookup } from '../../src/read/plain-lookup.ts';
+import type { Tables } from '../../src/view/tables.ts';
+import { newBackends } from '../support/backends.ts';
+
+const KEYS = 24;
+const keyOf = (number: number): Uint8Array => encodeUtf8(`k${String(number).padStart(2, '0')}`);
+
+/** Of each key its kind of row, in two files that meet at `cut`; only keys from `shownFrom` on count. One key may be deleted by a range. */
+interface Run {
+  readonly kinds: readonly (RowKind | undefined)[];
+  readonly cut: number;
+  readonly shownFrom: number;
+  readonly rangeAt: number | undefined;
+}
+
+function runArbitrary(kinds: readonly RowKind[], hasRanges: boolean): fc.Arbitrary<Run> {
+  return fc.record({
+    kinds: fc.array(fc.option(fc.constantFrom(...kinds), { nil: undefined, freq: 3 }), {
+      minLength: KEYS,
+      maxLength: KEYS,
+    }),
+    cut: fc.nat(KEYS),
+    shownFrom: fc.nat(KEYS / 2),
+    rangeAt: hasRanges ? fc.option(fc.nat(KEYS - 1), { nil: undefined, freq: 2 }) : fc.constant(undefined),
+  });
+}
+
+/** Returns what the lookup says of every key: the age of the run with its value, `none` or `undecided`. The last run is current. */
+function lookUp(runs: readonly Run[]): (number | string)[] {
+  const ssts = new Map<string, Sst>();
+  const entries = runs.map(({ kinds, cut, shownFrom, rangeAt }, age) => {
+    const run = 100 - 2 * age;
+    const fileOf = (rows: readonly Row[], rangeDeletes: readonly RangeDelete[]): FileEntry[] => {
+      if (rows.length + rangeDeletes.length === 0) return [];
+      const { bytes, summary } = encodeSst(rows, { blockBytes: 30, rangeDeletes });
+      const id = `file${ssts.size}`;
+      ssts.set(id, Sst.openBytes(bytes));
+      const entry = fileEntryOf(summary, { id, family: 0, tier: 'delta', level: 1, run, uniform: false });
+      return [rows.length === 0 ? entry : { ...entry, lower: keyOf(shownFrom) }];
+    };
+    const value = (kind: RowKind): Uint8Array => (kind === DELETE ? EMPTY_BYTES : Uint8Array.of(age));
+    const rows = kinds.flatMap((kind, number) =>
+      kind === undefined ? [] : [{ key: keyOf(number), timestamp: run - 1, kind, value: value(kind) }],
+    );
+    const ranges =
+      rangeAt === undefined ? [] : [{ start: keyOf(rangeAt), end: keyOf(rangeAt + 1), timestamp: run }];
+    const below = fileOf(rows.slice(0, cut), []).map((file) => ({ ...file, upper: keyOf(KEYS) }));
+    const above = fileOf(rows.slice(cut), []).map((file) => ({ ...file, upper: undefined }));
+    return [...below, ...above, ...fileOf([], ranges)];
+  });
+  const files: FamilyFiles = {
+    delta: entries.slice(0, -1).flat(),
+    current: entries.at(-1) ?? [],
+    history: [],
+  };
+  const lookup = new PlainLookup({ get: ({ id }: FileEntry) => ssts.get(id) } as unknown as Tables);
+  return Array.from({ length: KEYS }, (_, number) => {
+    const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
+    hashBytes(key, 0, key.length, hash);
+    const step = lookup.find(files, key, hash, NEVER);
+    if (step === BLOCKED) return 'undecided';
+    return step === END ? 'none' : lookup.found.valueWords.getUint8(lookup.found.valueStart);
+  });
+}
+
+function expected(runs: readonly Run[], number: number): number | string {
+  for (const [age, { kinds, shownFrom, rangeAt }] of runs.entries()) {
+    const kind = number >= shownFrom ? kinds[number] : undefined;
+    if (rangeAt === number || kind === DELETE) return 'none';
+    if (kind !== undefined) return kind === PUT ? age : 'undecided';
+  }
+  return 'none';
+}
+
+function runsArbitrary(delta: fc.Arbitrary<Run>): fc.Arbitrary<Run[]> {
+  return fc
+    .tuple(fc.array(delta, { maxLength: 3 }), runArbitrary([PUT], false))
+    .map(([runs, current]) => [...runs, current]);
+}
+
+it('decides every key among puts and deletes', () => {
+  fc.assert(
+    fc.property(runsArbitrary(runArbitrary([PUT, DELETE], false)), (runs) => {
+      expect(lookUp(runs)).toEqual(Array.from({ length: KEYS }, (_, number) => expected(runs, number)));
+    }),
+  );
+});
+
+it('is right or undecided among operands and range deletes', () => {
+  const delta = fc.oneof(runArbitrary([PUT, DELETE], true), runArbitrary([PUT, MERGE], true));
+  fc.assert(
+    fc.property(runsArbitrary(delta), (runs) => {
+      for (const [number, answer] of lookUp(runs).entries())
+        expect([expected(runs, number), 'undecided']).toContain(answer);
+    }),
+  );
+});
+
+it('loads no block for a key that the filter rules out, however many were found before it', async () => {
+  const options = {
+    ...newBackends(),
+    compaction: 'manual',
+    tuning: { threads: 0, blockBytes: 1024 },
+  } as const;
+  const writer = await open('memory:', options);
+  await writer.write(
+    Array.from({ length: 2000 }, (_, row) => ({ type: 'put', key: `k${1000 + row}`, value: 'v' })),
+  );
+  await writer.compact();
+  const reader = await open('memory:', options);
+  for (let row = 0; row < 30; row += 1) await reader.get(`k${1000 + row}`);
+  expect(reader.peek('k2900x')).toBeUndefined();
+  await Promise.all([writer.close(), reader.close()]);
+});
