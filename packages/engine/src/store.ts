@@ -249,7 +249,7 @@ export class Store {
       const request = this.#request(operations, options);
       return observedWrite(this.#parts.metrics, request.batch, () => this.#committer.submit(request));
     } catch (error) {
-      return Promise.reject(error);
+      return Promise.reject(error as Error);
     }
   }
 

@@ -105,17 +105,21 @@ class Comparison {
         if (!isThere) present.delete(peer);
       }
     }
-    for (const workload of group.workloads) await this.#workload(group, workload, present, subjects);
+    const lines = group.workloads.map((workload) => this.#rounds(group, workload, present, subjects));
+    if (group.takesTurns)
+      for (let round = 0; round < group.rounds; round += 1) for (const line of lines) await line.next();
+    for (const line of lines) for await (const _ of line);
     for (const subject of subjects.values()) await subject.end();
     rmSync(join(this.#folder, group.name), { recursive: true, force: true });
   }
 
-  async #workload(
+  /** Measures a line, and stops after each round. */
+  async *#rounds(
     group: Group,
     workload: Workload,
     present: Set<Peer>,
     subjects: ReadonlyMap<string, Subject<Sample | undefined>>,
-  ): Promise<void> {
+  ): AsyncGenerator<void> {
     const peers = [...present];
     const samples = new Map<string, Sample[]>(peers.map(({ name }) => [name, []]));
     const slow = new Set<string>();
@@ -134,6 +138,7 @@ class Comparison {
         });
         if (!isThere) present.delete(peer);
       }
+      yield;
     }
     for (const [peer, taken] of samples) this.lines.push({ workload: workload.name, peer, samples: taken });
   }

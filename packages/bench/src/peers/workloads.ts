@@ -34,6 +34,8 @@ export interface Group {
   readonly isFreshEachRound?: boolean;
   /** Only stores with a past can do it. */
   readonly needsPast?: boolean;
+  /** Whether its workloads are compared with each other: then they take turns, round by round, as stores do. */
+  readonly takesTurns?: boolean;
   /** Only stores that can live in the modelled cloud can do it. */
   readonly needsCloud?: boolean;
 }
@@ -161,6 +163,7 @@ export const GROUPS: readonly Group[] = [
     rounds: 5,
     module: './run/past-process.js',
     needsPast: true,
+    takesTurns: true,
     workloads: [
       rate('latest', 'get latest, a tenth overwritten, 64 callers', 'gets'),
       rate('as-of', 'get `asOf` the moment before, 64 callers', 'gets'),

@@ -35,7 +35,7 @@ const NO_CHAIN = 0;
 /** Larger values are not worth a copy: to find them is the least of what a read does. */
 const VALUE_BYTES_MAX = 4096;
 /** For so many bytes of rows it is remembered of one key that it was missed, in 4 bytes. */
-const BYTES_PER_MISSED = 1024;
+const BYTES_PER_MISSED = 128;
 /** The part of the budget for filters of what was written. */
 const WRITTEN_FRACTION = 1 / 32;
 
@@ -117,20 +117,19 @@ export class KnownRows {
     this.#rows.put(family.record.number, key, low, high, time.asOf, time.asOf, chain, EMPTY_BYTES, 0, -1);
   }
 
-  /** Tells whether a row that was looked up is worth noting: in place of others only if its key was missed before, lately. */
-  wants({ low, high }: Hash64): boolean {
-    return !this.#rows.isFull || this.#rows.mayHold(low | 0, high | 0) || this.#wasMissed(low | 0, high | 0);
-  }
-
-  /** Takes in what a lookup of a key came to. `hash` is that of the key. */
+  /** Takes in what a lookup of a key came to; in place of others only if the key was missed before, lately. `hash` is that of the key. */
   note(
     { family, files, time }: LookupTarget,
     key: Uint8Array,
-    { low, high }: Hash64,
+    hash: Hash64,
     found: Omit<Resolved, 'owned'>,
   ): void {
-    const { timestamp, valueBytes, valueStart, valueEnd } = found;
+    const { valueStart, valueEnd } = found;
     if (!isSteady(family) || valueEnd - valueStart > VALUE_BYTES_MAX) return;
+    const low = hash.low | 0;
+    const high = hash.high | 0;
+    if (this.#rows.isFull && !this.#rows.mayHold(low, high) && !this.#wasMissed(low, high)) return;
+    const { timestamp, valueBytes } = found;
     const { chain, commits } = this.#stateOf(files);
     // We may have been told of a commit on the key after the state that was read, when the row was not here yet.
     const mark = time.latest && time.asOf >= commits.last ? chain : NO_CHAIN;

@@ -107,9 +107,8 @@ export class Reader {
   readonly #hash: Hash64 = { low: 0, high: 0 };
   /** Makes a value of what a lookup found, and notes it. */
   readonly #valueOf: UseFound<OwnBytes> = (resolved, target, key) => {
-    const { known } = this.#context;
     hashBytes(key, 0, key.length, this.#hash);
-    if (known.wants(this.#hash)) known.note(target, key, this.#hash, resolved);
+    this.#context.known.note(target, key, this.#hash, resolved);
     return valueOf(resolved);
   };
 
@@ -279,11 +278,12 @@ export class Reader {
 
   #peekAt({ view, timestamp }: ScanStart, family: Family, key: Uint8Array, now: number): Peeked {
     const state = stateOf(view, key);
-    const target = this.#target(state, family, timeOf(state, family, timestamp, now));
+    const time = timeOf(state, family, timestamp, now);
     const hash = this.#hash;
     hashBytes(key, 0, key.length, hash);
-    const value = this.#context.known.get(family, target.files, target.time.asOf, key, hash);
-    return value === undefined ? this.#peek(target, key, hash) : (value ?? undefined);
+    const value = this.#context.known.get(family, filesOf(state, family), time.asOf, key, hash);
+    if (value !== undefined) return value ?? undefined;
+    return this.#peek(this.#target(state, family, time), key, hash);
   }
 
   #peek(target: LookupTarget, key: Uint8Array, hash: Hash64): Peeked {
@@ -297,12 +297,11 @@ export class Reader {
   }
 
   #peekPlain(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
-    const { known } = this.#context;
     const { found } = this.#plain;
     try {
       const step = this.#plain.find(target.files, key, hash, writtenUpTo);
       if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
-      if (known.wants(hash)) known.note(target, key, hash, found);
+      this.#context.known.note(target, key, hash, found);
       return valueOfWords(found.valueWords, found.valueStart, found.valueEnd);
     } finally {
       found.clear();

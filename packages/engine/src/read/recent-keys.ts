@@ -15,6 +15,8 @@ import { NEVER } from '@clortho/sst';
 
 /** Three are set for a key, in one word: of the others, one in a hundred seems to be there when a filter is full. */
 const BITS_PER_KEY = 16;
+/** All words are gone through at once when a filter is full. */
+const WORDS_MAX = 2 ** 19;
 
 /** See the module. */
 export class RecentKeys {
@@ -31,7 +33,7 @@ export class RecentKeys {
 
   /** Knows nothing yet, and will take `bytesMax` bytes at most, if those are 8 or more. */
   constructor(bytesMax: number) {
-    this.#words = 2 ** Math.floor(Math.log2(Math.max(1, bytesMax / 8)));
+    this.#words = 2 ** Math.floor(Math.log2(Math.min(WORDS_MAX, Math.max(1, bytesMax / 8))));
   }
 
   /** Takes in a key by its hash. Timestamps may come in any order. */

@@ -33,7 +33,7 @@ export function checkedAsOf(asOf: Timestamp, view: StoreView, time: TimeMode, cl
       `asOf is in microseconds, was it \`Date.now()\`? pass a Date: asOf=${timestamp}`,
     );
   // What is settled anywhere has come: the clock need not be asked.
-  if (view.shards.some(({ head }) => timestamp <= settledTimestamp(head))) return timestamp;
+  for (const { head } of view.shards) if (timestamp <= settledTimestamp(head)) return timestamp;
   const newest = newestReadable(view, time, clock);
   if (timestamp <= newest) return timestamp;
   // The current millisecond is meant by `new Date()` although it has not ended: all of it, or the next read as of then would see more.

@@ -1,10 +1,10 @@
 /**
  * Clortho's writes and merges with reads that search nothing: all rows lie in one hash table, each in its slot, so that a read is a hash,
- * one place of memory and a copy. No index, filter or cache in front of sorted files can exceed it.
+ * one place of memory and a copy. That is what an index or a cache in front of sorted files comes to if it never misses.
  */
 import { type Hash64, hashBytes, writeBytes } from '@clortho/base';
 import { KEY_BYTES } from '../../workload/rows.ts';
-import type { Driver, Key, Opening, Value } from '../driver.ts';
+import type { Driver, Opening, Value } from '../driver.ts';
 import { openClortho } from './clortho.ts';
 import { ownValue } from './own-value.ts';
 
@@ -20,8 +20,7 @@ export async function openHashedReads(opening: Opening): Promise<Driver> {
   });
   const rows = new HashedRows(count);
   await driver.scan((key, value) => rows.set(key as Uint8Array, value));
-  const get = (key: Key): Value | Promise<Value> => rows.get(key as Uint8Array) ?? driver.get(key);
-  return { ...driver, get, read: get };
+  return { ...driver, read: (key) => rows.get(key as Uint8Array) ?? driver.read?.(key) };
 }
 
 /** Open addressing, at most half full; no key begins with a zero. */

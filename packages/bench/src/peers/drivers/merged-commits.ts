@@ -3,7 +3,7 @@
  * of an age are there, a worker thread merges them into one. Reads still look into one piece of memory: there are no caches, no lookups and
  * no manifest. No store of sorted files that commits like this can exceed it on a machine.
  */
-import { concatBytes } from '@clortho/base';
+import { concatBytes, Rounds } from '@clortho/base';
 import {
   type CompactionFile,
   type CompactionPool,
@@ -39,7 +39,10 @@ class MergedFiles implements Files {
   /** Files on their way to their commit. */
   readonly #waiting = new Map<Uint8Array, SortedFile>();
   #number = 0;
-  #merging: Promise<void> | undefined;
+  readonly #merges = new Rounds(
+    () => !this.#isClosed && this.#dueLevel() >= 0,
+    () => this.#mergeDue(),
+  );
   #isClosed = false;
 
   constructor(objects: ObjectStore) {
@@ -76,12 +79,12 @@ class MergedFiles implements Files {
     const file = this.#waiting.get(bytes);
     this.#waiting.delete(bytes);
     if (file !== undefined) this.#add(file, 0);
-    this.#merging ??= this.#mergeAll();
+    this.#merges.wake();
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await this.#merging;
+    await this.#merges.rest();
     await this.#pool.close();
   }
 
@@ -91,17 +94,14 @@ class MergedFiles implements Files {
     else files.push(file);
   }
 
-  async #mergeAll(): Promise<void> {
-    for (let level = 0; level < this.#levels.length && !this.#isClosed; ) {
-      const files = this.#levels[level] as SortedFile[];
-      if (files.length < FAN_IN) {
-        level += 1;
-        continue;
-      }
-      await this.#merge(files.splice(0, FAN_IN), level + 1);
-      level = 0;
-    }
-    this.#merging = undefined;
+  /** Returns the youngest age of which there are enough files, or -1. */
+  #dueLevel(): number {
+    return this.#levels.findIndex((files) => files.length >= FAN_IN);
+  }
+
+  #mergeDue(): Promise<void> {
+    const level = this.#dueLevel();
+    return this.#merge((this.#levels[level] as SortedFile[]).splice(0, FAN_IN), level + 1);
   }
 
   async #merge(inputs: readonly SortedFile[], level: number): Promise<void> {
