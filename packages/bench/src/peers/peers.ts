@@ -89,25 +89,31 @@ export const PEERS: readonly Peer[] = [
     name: 'bare-commits',
     isKernel: true,
     persistent: true,
-    driver: async () => (await import('./drivers/bare-commits.ts')).openBareCommits,
+    driver: async () => (await import('./kernels/bare-commits.ts')).openBareCommits,
   },
   {
     name: 'merged-commits',
     isKernel: true,
     persistent: true,
-    driver: async () => (await import('./drivers/merged-commits.ts')).openMergedCommits,
+    driver: async () => (await import('./kernels/merged-commits.ts')).openMergedCommits,
   },
   {
     name: 'searched-commits',
     isKernel: true,
     persistent: true,
-    driver: async () => (await import('./drivers/searched-commits.ts')).openSearchedCommits,
+    driver: async () => (await import('./kernels/searched-commits.ts')).openSearchedCommits,
+  },
+  {
+    name: 'indexed-reads',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/indexed-reads.ts')).openIndexedReads,
   },
   {
     name: 'hashed-reads',
     isKernel: true,
     persistent: true,
-    driver: async () => (await import('./drivers/hashed-reads.ts')).openHashedReads,
+    driver: async () => (await import('./kernels/hashed-reads.ts')).openHashedReads,
   },
 ];
 

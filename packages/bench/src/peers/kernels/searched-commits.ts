@@ -3,39 +3,20 @@
  * blocks are all decoded, and a copy. There is no engine: no view, no run to ask before, no filter, no budget.
  */
 
-import { concatBytes } from '@clortho/base';
-import { type Block, type BlockCache, FoundRow, NEVER, PUT, ROW, Sst, SstWriter } from '@clortho/sst';
+import { FoundRow, ROW } from '@clortho/sst';
 import type { Driver, Key, Opening, Value } from '../driver.ts';
+import { decodedFile } from './decoded-file.ts';
 import { openMergedCommits } from './merged-commits.ts';
 import { ownValue } from './own-value.ts';
 
 /** Opens it. The file has the rows that were there before, and is not even told of writes; other keys are not searched for. */
 export async function openSearchedCommits(opening: Opening): Promise<Driver> {
   const driver = await openMergedCommits(opening);
-  const writer = new SstWriter();
-  await driver.scan((key, value) =>
-    writer.append(key as Uint8Array, 0, key.length, 1, NEVER, PUT, value, 0, value.length),
-  );
-  writer.finish();
-  const bytes = concatBytes(writer.take());
-  const sst = Sst.openBytes(bytes, { cache: { cache: allBlocks(), file: 0 } });
-  sst.warm(bytes);
+  const { sst } = await decodedFile(driver);
   const found = new FoundRow();
   const get = (key: Key): Value | Promise<Value> =>
     sst.findNewest(key as Uint8Array, found) === ROW
       ? ownValue(found.valueWords, found.valueStart)
       : driver.get(key);
   return { ...driver, get };
-}
-
-function allBlocks(): BlockCache {
-  const blocks: Block[] = [];
-  return {
-    get: (ordinal) => blocks[ordinal],
-    has: (ordinal) => ordinal < blocks.length,
-    load: (_, load) => load(),
-    set(ordinal, block) {
-      blocks[ordinal] = block;
-    },
-  };
 }

@@ -1,11 +1,11 @@
 /**
  * Clortho's writes and merges with reads that search nothing: all rows lie in one hash table, each in its slot, so that a read is a hash,
- * one place of memory and a copy. That is what an index or a cache in front of sorted files comes to if it never misses.
+ * one place of memory and a copy. No block is read: it is a store in memory that has sorted files as its log.
  */
 import { type Hash64, hashBytes, writeBytes } from '@clortho/base';
 import { KEY_BYTES } from '../../workload/rows.ts';
 import type { Driver, Opening, Value } from '../driver.ts';
-import { openClortho } from './clortho.ts';
+import { openClortho } from '../drivers/clortho.ts';
 import { ownValue } from './own-value.ts';
 
 /** Two lines of a processor's cache. */
