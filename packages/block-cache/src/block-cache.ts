@@ -11,7 +11,7 @@
  * files gives each file a range of keys, e.g. `file * 2 ** 21 + block`, and drops a file with one
  * {@link BlockCache.deleteRange}.
  *
- * There are no pins: a value is garbage collected, so whoever holds it may use it after its eviction.
+ * A value is garbage collected, so whoever holds it may use it after its eviction. A pin is for what others must find, too.
  *
  * Invariants:
  * - The weights of cached values never sum to more than `bytesMax`; loads in flight do not count.
@@ -66,13 +66,18 @@ export interface BlockCache<V> {
    */
   load(key: number, load: () => Promise<V>): Promise<V>;
   /**
-   * Caches `value`, unless it weighs more than the whole budget. A load of this key that is in flight will
+   * Caches `value`, unless it weighs more than what pins leave of the budget. A load of this key that is in flight will
    * not replace it.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if the key is not a safe integer or the value's weight not a
    *   positive one.
    */
   set(key: number, value: V): void;
+  /**
+   * Keeps the cached value of a key from being evicted, and returns the function that ends this pin; `undefined` if nothing is cached.
+   * A value may have several pins, and counts against the budget as before. To delete or to set its key ends all of them.
+   */
+  pin(key: number): (() => void) | undefined;
   /** Removes the key. A load of it that is in flight is returned to its callers and not cached. */
   delete(key: number): void;
   /** Removes all keys in `[first, end)`, as {@link BlockCache.delete} does. */
@@ -135,6 +140,7 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       resident.set(key, value, weigh(value));
       flights.delete(key);
     },
+    pin: (key) => resident.pin(key),
     delete(key) {
       resident.delete(key);
       flights.delete(key);

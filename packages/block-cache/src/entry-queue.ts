@@ -22,6 +22,8 @@ export interface Entry<V> {
   weight: number;
   /** Hits since the entry entered its queue, saturating at 3. */
   uses: number;
+  /** How many pins keep it from being evicted. */
+  pins: number;
   queue: EntryQueue<V> | undefined;
   older: Entry<V> | undefined;
   newer: Entry<V> | undefined;
@@ -50,6 +52,12 @@ export function enqueue<V>(queue: EntryQueue<V>, entry: Entry<V>): void {
   queue.newest = entry;
   queue.entries += 1;
   queue.bytes += entry.weight;
+}
+
+/** Makes a linked entry the newest of `queue`, which may be the one that holds it. */
+export function move<V>(entry: Entry<V>, queue: EntryQueue<V>): void {
+  unlink(entry);
+  enqueue(queue, entry);
 }
 
 /** Removes an entry from the queue that holds it. */

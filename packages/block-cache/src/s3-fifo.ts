@@ -14,10 +14,11 @@
  * - The weights of resident entries never sum to more than `bytesMax`.
  * - A ghost holds a key and no value; there are at most as many ghosts as the limit, or, without one, as
  *   resident entries.
+ * - Pinned entries wait in a queue of their own, which eviction never looks at; from there they go to the main one.
  * - One table holds residents and ghosts, so a lookup is one probe.
  */
 import { ClorthoError } from '@clortho/base';
-import { type Entry, type EntryQueue, enqueue, entryQueue, unlink } from './entry-queue.ts';
+import { type Entry, enqueue, entryQueue, move, unlink } from './entry-queue.ts';
 import { keyTable } from './key-table.ts';
 
 /** The share of the budget that the small queue may fill before it is evicted from first. */
@@ -35,8 +36,10 @@ export interface S3Fifo<V> {
   get(key: number): V | undefined;
   /** Tells whether the key has a resident value; that is no use of it. */
   has(key: number): boolean;
-  /** Keeps `value` if it fits the budget at all, replacing what the key held. */
+  /** Keeps `value` if it fits the budget beside what is pinned, replacing what the key held. */
   set(key: number, value: V, weight: number): void;
+  /** Keeps the resident value from being evicted; returns what ends that, or `undefined` if there is none. */
+  pin(key: number): (() => void) | undefined;
   /** Forgets the key, its ghost included. */
   delete(key: number): void;
   /** Forgets all keys in `[first, end)`. */
@@ -51,6 +54,8 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
   const small = entryQueue<V>();
   const main = entryQueue<V>();
   const ghosts = entryQueue<V>();
+  const pinned = entryQueue<V>();
+  const queues = [small, main, ghosts, pinned];
   const smallBytes = bytesMax * SMALL_SHARE;
   let evictions = 0;
   let inserted = 0;
@@ -71,9 +76,8 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
 
   const evictFromSmall = (entry: Entry<V>): void => {
     if (entry.uses >= USES_TO_PROMOTE) {
-      unlink(entry);
       entry.uses = 0;
-      enqueue(main, entry);
+      move(entry, main);
       return;
     }
     evictions += 1;
@@ -82,9 +86,8 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
 
   const evictFromMain = (entry: Entry<V>): void => {
     if (entry.uses > 0) {
-      unlink(entry);
       entry.uses -= 1;
-      enqueue(main, entry);
+      move(entry, main);
       return;
     }
     evictions += 1;
@@ -93,7 +96,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
 
   // Each step frees an entry, promotes one, or takes a use away: no more than finitely many in a row free none.
   const makeRoom = (weight: number): void => {
-    while (small.bytes + main.bytes + weight > bytesMax) {
+    while (small.bytes + main.bytes + pinned.bytes + weight > bytesMax) {
       const fromSmall = small.oldest;
       const fromMain = main.oldest;
       if (fromSmall !== undefined && (fromMain === undefined || small.bytes >= smallBytes)) {
@@ -104,9 +107,17 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     }
   };
 
-  const queueToEnter = (previous: Entry<V> | undefined): EntryQueue<V> => {
-    if (previous === undefined) return small;
-    return previous.queue === ghosts ? main : (previous.queue as EntryQueue<V>);
+  const pin = (entry: Entry<V>): (() => void) => {
+    entry.pins += 1;
+    move(entry, pinned);
+    let isReleased = false;
+    return () => {
+      if (isReleased) return;
+      isReleased = true;
+      entry.pins -= 1;
+      // One that was deleted or replaced meanwhile is in no queue.
+      if (entry.pins === 0 && entry.queue === pinned) move(entry, main);
+    };
   };
 
   // No getters: V8 keeps a literal that has one as a dictionary, and looks up every method by its name.
@@ -114,8 +125,8 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     counts: () => ({
       evictions,
       inserted,
-      bytes: small.bytes + main.bytes,
-      entries: small.entries + main.entries,
+      bytes: small.bytes + main.bytes + pinned.bytes,
+      entries: small.entries + main.entries + pinned.entries,
     }),
     get(key) {
       const entry = known.get(key);
@@ -135,16 +146,17 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
         throw new ClorthoError('CLORTHO_INVALID', `a key is a safe integer: key=${key}`);
       }
       const previous = known.get(key);
-      const queue = queueToEnter(previous);
+      const queue = previous === undefined || previous.queue === small ? small : main;
       const uses = previous === undefined || previous.queue === ghosts ? 0 : previous.uses;
       if (previous !== undefined) forget(previous);
-      if (weight > bytesMax) return;
+      if (pinned.bytes + weight > bytesMax) return;
       makeRoom(weight);
       const entry: Entry<V> = {
         key,
         value,
         weight,
         uses,
+        pins: 0,
         queue: undefined,
         older: undefined,
         newer: undefined,
@@ -152,6 +164,10 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
       known.set(key, entry);
       enqueue(queue, entry);
       inserted += 1;
+    },
+    pin(key) {
+      const entry = known.get(key);
+      return entry === undefined || entry.queue === ghosts ? undefined : pin(entry);
     },
     delete(key) {
       const entry = known.get(key);
@@ -163,7 +179,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
         for (let key = first; key < end; key += 1) this.delete(key);
         return;
       }
-      for (const queue of [small, main, ghosts]) {
+      for (const queue of queues) {
         for (let entry = queue.oldest; entry !== undefined; ) {
           const next: Entry<V> | undefined = entry.newer;
           if (entry.key >= first && entry.key < end) forget(entry);
@@ -172,7 +188,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
       }
     },
     clear() {
-      for (const queue of [small, main, ghosts]) {
+      for (const queue of queues) {
         while (queue.oldest !== undefined) unlink(queue.oldest);
       }
       known.clear();

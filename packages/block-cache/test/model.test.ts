@@ -78,6 +78,61 @@ describe('any sequence of steps', () => {
     );
   });
 
+  it('keeps what is pinned, within the budget, until its last pin is released', () => {
+    const kind = fc.constantFrom('set', 'set', 'set', 'pin', 'pin', 'release', 'delete', 'deleteRange');
+    const steps = fc.array(fc.record({ kind, key: fc.nat(7), weight }), { maxLength: 120, size: 'max' });
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 40 }), steps, (bytesMax, all) => {
+        const cache = blockCache<Block>({ bytesMax, weigh: (block) => block.weight });
+        const pins: { key: number; block: Block; release: () => void; holds: boolean }[] = [];
+        const endPins = (first: number, end: number): void => {
+          for (const pin of pins) if (pin.key >= first && pin.key < end) pin.holds = false;
+        };
+        for (const [serial, { kind, key, weight }] of all.entries()) {
+          if (kind === 'set') {
+            endPins(key, key + 1);
+            const held = new Set(pins.filter(({ holds }) => holds).map(({ block }) => block));
+            cache.set(key, { serial, weight });
+            expect(cache.has(key)).toBe(
+              [...held].reduce((sum, block) => sum + block.weight, weight) <= bytesMax,
+            );
+          } else if (kind === 'pin') {
+            const release = cache.pin(key);
+            expect(release !== undefined).toBe(cache.has(key));
+            if (release !== undefined)
+              pins.push({ key, block: cache.get(key) as Block, release, holds: true });
+          } else if (kind === 'release') {
+            // Also pins that were released before, or whose value is gone.
+            const pin = pins.at(-1 - key);
+            pin?.release();
+            if (pin !== undefined) pin.holds = false;
+          } else {
+            const end = key + (kind === 'delete' ? 1 : 100);
+            cache.deleteRange(key, end);
+            endPins(key, end);
+            expect(cache.has(key)).toBe(false);
+          }
+          for (const pin of pins) if (pin.holds) expect(cache.get(pin.key)).toBe(pin.block);
+          expect(cache.stats().bytes).toBeLessThanOrEqual(bytesMax);
+        }
+        for (const { release } of pins) release();
+        cache.set(99, { serial: -1, weight: bytesMax });
+        expect(cache.stats()).toMatchObject({ entries: 1, bytes: bytesMax });
+      }),
+      { numRuns: 400 },
+    );
+  });
+
+  it('takes no pin from others when one is released twice', () => {
+    const cache = blockCache<Block>({ bytesMax: 1, weigh: (block) => block.weight });
+    cache.set(1, { serial: 1, weight: 1 });
+    const [release] = [cache.pin(1), cache.pin(1)];
+    release?.();
+    release?.();
+    cache.set(2, { serial: 2, weight: 1 });
+    expect([cache.has(1), cache.has(2)]).toEqual([true, false]);
+  });
+
   it('keeps everything while everything fits', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(key, weight), { maxLength: 60 }), (sets) => {

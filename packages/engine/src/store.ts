@@ -249,7 +249,8 @@ export class Store {
       const request = this.#request(operations, options);
       return observedWrite(this.#parts.metrics, request.batch, () => this.#committer.submit(request));
     } catch (error) {
-      return Promise.reject(error as Error);
+      // oxlint-disable-next-line typescript/prefer-promise-reject-errors -- What a merge operator throws is passed on as it is.
+      return Promise.reject(error);
     }
   }
 
