@@ -1,5 +1,5 @@
 /** Checked conversion of keys, values and bounds to bytes. */
-import { ClorthoError, encodeUtf8 } from '@clortho/base';
+import { ClorthoError, copyBytes, encodeUtf8 } from '@clortho/base';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@clortho/sst';
 import type { Bytes } from '../api.ts';
 
@@ -40,7 +40,7 @@ export function ownedKeyBytes(key: Bytes, what = 'key'): Uint8Array {
  */
 export function owned<T>(input: T): T | Uint8Array {
   // Not `slice`: on a Buffer that is a view.
-  return input instanceof Uint8Array ? new Uint8Array(present(input, 'bound')) : input;
+  return input instanceof Uint8Array ? copyBytes(toBytes(input, 'bound')) : input;
 }
 
 /**

@@ -165,22 +165,28 @@ export class RangeScan {
     }
   }
 
-  /** Lets go of everything and reports. A load that is under way may be of use to others, but not for long. Idempotent. */
-  async close(): Promise<void> {
+  /** Lets go of everything and reports: at once, unless a load is under way. Idempotent. */
+  close(): Promise<void> | undefined {
     this.#left = 0;
-    if (this.#loading !== undefined) {
-      // What it came to matters to nobody any more.
-      const ended = this.#loading.catch(() => undefined);
-      if (!(await finishesWithin(this.#context.clock, LEAVE_MS, ended))) this.#leaving?.abort();
-      await ended;
-    }
+    if (this.#loading !== undefined) return this.#closeAfter(this.#loading);
     this.#leaving?.abort();
     this.#leaveShard();
+    return undefined;
   }
 
   /** What was read and skipped; complete once the scan is closed. */
   get report(): PruneReport {
     return this.#report;
+  }
+
+  /** A load may be of use to others, but not for long. */
+  async #closeAfter(loading: Promise<void>): Promise<void> {
+    // What it came to matters to nobody any more.
+    const ended = loading.catch(() => undefined);
+    if (!(await finishesWithin(this.#context.clock, LEAVE_MS, ended))) this.#leaving?.abort();
+    await ended;
+    this.#loading = undefined;
+    await this.close();
   }
 
   async #nextSlowly(): Promise<ScanChunk | undefined> {
@@ -267,13 +273,14 @@ export class RangeScan {
 
   /** Notes that rows of the view were read up to the last one of `chunk`, and `returned` are handed out; the next chunk is larger. */
   #pass(chunk: ScanChunk, returned: number): void {
+    this.#left -= returned;
+    if (this.#left <= 0) return;
     const last = chunk.key(chunk.length - 1);
     const { start, end } = this.#rest;
     this.#rest =
       this.#options.reverse === true
         ? keyInterval(start, new Uint8Array(last))
         : keyInterval(keySuccessor(last), end);
-    this.#left -= returned;
     this.#rowsMax = Math.min(GROWTH * this.#rowsMax, CHUNK_ROWS);
     this.#restarts = 0;
   }

@@ -1,8 +1,13 @@
-/** A scan as its caller has it: rows one by one, or chunks. */
+/**
+ * A scan as its caller has it: rows one by one, or chunks. Where memory answers, a call makes one promise, which is the caller's: also the
+ * first and the last call, which are much of a short scan.
+ */
 import { ClorthoError } from '@clortho/base';
 import type { PruneReport, ScanRow } from '../api.ts';
 import type { RangeScan } from './range-scan.ts';
 import { keepHere, type ScanChunk } from './scan-chunk.ts';
+
+type Next = IteratorResult<ScanRow, undefined>;
 
 /** Looks on while a scan gathers its rows. */
 export interface ScanObserver {
@@ -88,7 +93,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
       try {
         return await fail(reason);
       } finally {
-        await this.#queued(() => this.#end(reason));
+        await this.#queued(async () => this.#end(reason));
       }
     };
     return chunks;
@@ -96,10 +101,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
 
   /** Ends the scan. */
   return(): Promise<IteratorResult<ScanRow, undefined>> {
-    return this.#queued(async () => {
-      await this.#end();
-      return { value: undefined, done: true };
-    });
+    return this.#queued(async () => this.#finish());
   }
 
   /** Ends the scan with an error. */
@@ -119,7 +121,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   async *#chunks(): AsyncGenerator<ScanChunk, void, undefined> {
     try {
       for (;;) {
-        const chunk = await this.#queued(() => this.#nextChunk());
+        const chunk = await this.#queued(async () => this.#nextChunk());
         if (chunk === undefined) return;
         this.#check();
         yield chunk;
@@ -132,9 +134,10 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     }
   }
 
-  /** Runs `work` after the calls that were made before, as generators do. */
-  #queued<T>(work: () => Promise<T>): Promise<T> {
+  /** Runs `work` after the calls that were made before, as generators do; it fails by a promise only. */
+  #queued<T>(work: () => T | Promise<T>): Promise<T> {
     const result = this.#pending === undefined ? work() : this.#pending.then(work);
+    if (!(result instanceof Promise)) return Promise.resolve(result);
     const settled = this.#settle(result, () => this.#pending === settled);
     this.#pending = settled;
     return result;
@@ -150,35 +153,44 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     if (isLast()) this.#pending = undefined;
   }
 
-  async #nextRow(): Promise<IteratorResult<ScanRow, undefined>> {
+  #nextRow(): Next | Promise<Next> {
     try {
       if (!this.#ended) this.#check();
-      if (this.#chunk === undefined || this.#row === this.#chunk.length) {
-        this.#chunk = undefined;
-        this.#row = 0;
-        this.#chunk = await this.#nextChunk();
-        if (this.#chunk !== undefined) keepHere(this.#chunk);
-      }
-      if (this.#chunk !== undefined) {
-        this.#check();
+      if (this.#chunk !== undefined && this.#row < this.#chunk.length)
         return { value: this.#chunk.row(this.#row++), done: false };
-      }
+      this.#chunk = undefined;
+      const next = this.#nextChunk();
+      if (!(next instanceof Promise)) return this.#firstRow(next);
+      return next.then((chunk) => this.#firstRow(chunk)).catch((error: unknown) => this.#fail(error));
     } catch (error) {
       return this.#fail(error);
     }
-    await this.#end();
-    return { value: undefined, done: true };
   }
 
-  async #nextChunk(): Promise<ScanChunk | undefined> {
+  #firstRow(chunk: ScanChunk | undefined): Next | Promise<Next> {
+    if (chunk === undefined) return this.#finish();
+    this.#check();
+    keepHere(chunk);
+    this.#chunk = chunk;
+    this.#row = 1;
+    return { value: chunk.row(0), done: false };
+  }
+
+  #nextChunk(): ReturnType<RangeScan['next']> {
     if (this.#ended) return undefined;
     const observer = this.#observer;
-    return observer === undefined ? this.#gather() : observer.watch(() => this.#gather());
+    return observer === undefined ? this.#gather() : observer.watch(async () => this.#gather());
   }
 
-  async #gather(): Promise<ScanChunk | undefined> {
-    this.#source ??= await this.#begin();
-    return this.#source.next();
+  #gather(source = this.#source ?? this.#begin()): ReturnType<RangeScan['next']> {
+    if (source instanceof Promise) return source.then((begun) => this.#gather(begun));
+    this.#source = source;
+    return source.next();
+  }
+
+  #finish(): Next | Promise<Next> {
+    const done: Next = { value: undefined, done: true };
+    return this.#end()?.then(() => done) ?? done;
   }
 
   async #fail(error: unknown): Promise<never> {
@@ -186,11 +198,17 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     throw error;
   }
 
-  async #end(error?: unknown): Promise<void> {
-    if (this.#ended) return;
+  /** Returns what is left to wait for, if anything is. */
+  #end(reason?: unknown): Promise<void> | undefined {
+    if (this.#ended) return undefined;
     this.#ended = true;
     this.#chunk = undefined;
-    await this.#source?.close();
+    const closing = this.#source?.close();
+    if (closing === undefined) this.#tellEnd(reason);
+    return closing?.then(() => this.#tellEnd(reason));
+  }
+
+  #tellEnd(error: unknown): void {
     this.#observer?.end(error);
     this.#onEnd(this.#source?.report);
   }

@@ -118,7 +118,8 @@ export class Block implements Keys {
    */
   lowerBound(key: Uint8Array, timestamp: number): number {
     const row = likelyRowOf(this, key);
-    if (hasKeyAt(this, row, key) && this.timestampAt(row) <= timestamp) return row;
+    const isInTime = timestamp === Number.POSITIVE_INFINITY || this.timestampAt(row) <= timestamp;
+    if (isInTime && hasKeyAt(this, row, key)) return row;
     return countBefore(this, this.#timestamps, key, timestamp, false);
   }
 
