@@ -10,7 +10,7 @@ import { ClorthoError } from './errors.ts';
 /** The empty byte string. */
 export const EMPTY_BYTES: Uint8Array = new Uint8Array(0);
 
-/** V8 keeps an array of so few bytes in its own heap: a loop fills it in a tenth of the time that the encoder takes to be called. */
+/** V8 keeps an array of so few bytes in its own heap: a loop fills it in less time than the encoder takes to be called. */
 const SHORT_TEXT_MAX = 64;
 
 const encoder = new TextEncoder();

@@ -173,7 +173,7 @@ class BatchParser implements ParsedBatch {
   }
 }
 
-/** Returns an array that no literal has made, in a tenth of the time that `concat` takes. */
+/** Returns an array that no literal has made, for less than `concat` takes. */
 function listOf<T>(...items: T[]): T[] {
   return items;
 }

@@ -1,7 +1,7 @@
 /**
  * The commit protocol with the least that sorted files need beside it: rows are sorted into an SST for each group, and whenever six files
  * of an age are there, a worker thread merges them into one. Reads still look into one piece of memory: there are no caches, no lookups and
- * no manifest. No store of sorted files that commits like this can exceed it on a machine.
+ * no manifest. It is no strict bound: with several large batches in flight Clortho exceeds it.
  */
 import { concatBytes, Rounds } from '@clortho/base';
 import {
