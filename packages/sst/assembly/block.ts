@@ -8,7 +8,7 @@
  */
 import { writeColumn } from './column';
 import { writeHash, writeKeys, writeVarint } from './keys';
-import { KEY_BYTES_MAX, Lane } from './lane';
+import { DELETE, KEY_BYTES_MAX, Lane, MERGE } from './lane';
 import { compress } from './lz4';
 import { copyOver, reserve, roomOf } from './memory';
 
@@ -24,6 +24,7 @@ export let rows: usize = 0;
 let keyBytes: usize = 0;
 let valueBytes: usize = 0;
 let deletes: usize = 0;
+let merges: usize = 0;
 let hashes: usize = 0;
 /** The numbers are arrays of 64 bits, the offsets of keys and the halves of hashes have 32. */
 let timestamps: usize = 0;
@@ -44,9 +45,9 @@ let packedRoom: usize = 0;
 let blockBytesMax: usize = 0;
 let isPacked: bool = false;
 
-/** What became of the last block, as doubles; `src/merge/block-merge.ts` reads them by number. */
+/** What became of the last block, as doubles; `src/assembly/block-workshop.ts` reads them by number. */
 export let facts: usize = 0;
-const FACTS: usize = 18;
+const FACTS: usize = 19;
 
 /** Begins without rows; a block is full at `blockBytes`, and compressed with LZ4 if `packs`. */
 export function beginBlocks(blockBytes: usize, packs: bool): void {
@@ -94,7 +95,8 @@ export function appendRow(lane: Lane, isNewKey: bool): void {
     writeHash(key, keyLength, halves + 8 * hashes);
     hashes += 1;
   }
-  if (lane.kind != 0) deletes += 1;
+  if (lane.kind == DELETE) deletes += 1;
+  else if (lane.kind == MERGE) merges += 1;
   rows += 1;
   store<u32>(offsets + 4 * rows, <u32>keyBytes);
 }
@@ -137,6 +139,7 @@ export function encodeBlock(): void {
   tellBounds(14, ends);
   tell(16, halves);
   tell(17, hashes);
+  tell(18, merges);
   clear();
 }
 
@@ -151,6 +154,7 @@ function clear(): void {
   keyBytes = 0;
   valueBytes = 0;
   deletes = 0;
+  merges = 0;
   hashes = 0;
   store<u32>(offsets, 0);
 }

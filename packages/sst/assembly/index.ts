@@ -17,3 +17,4 @@ export {
   timestampAt,
   winner,
 } from './merge';
+export { beginSlices, encodeSlices } from './slices';

@@ -13,8 +13,9 @@ import { copyOver, reserve, roomOf } from './memory';
 
 export const KEY_BYTES_MAX: usize = 65535;
 const VALUE_BYTES_MAX: i64 = 64 << 20;
-const NUMBER_MAX: i64 = (1 << 53) - 1;
-const MERGE: i64 = 2;
+export const NUMBER_MAX: i64 = (1 << 53) - 1;
+export const DELETE: i64 = 1;
+export const MERGE: i64 = 2;
 
 /** One input; its fields are those of the row that it stands on. */
 @unmanaged

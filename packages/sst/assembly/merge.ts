@@ -11,7 +11,7 @@
  */
 import { appendRow, beginBlocks, encodeBlock, facts, isFullFor, rows } from './block';
 import { commonLength, compareKeys, windowOf } from './keys';
-import { clipRows, KEY_BYTES_MAX, Lane, newLane, nextRow, openBlock, roomFor } from './lane';
+import { clipRows, DELETE, KEY_BYTES_MAX, Lane, MERGE, newLane, nextRow, openBlock, roomFor } from './lane';
 import { decompress } from './lz4';
 import { copyOver, releaseAll, reserve, roomOf } from './memory';
 
@@ -23,8 +23,6 @@ const KEY: i32 = 3;
 const SUPERSEDED: i32 = 4;
 const DAMAGED: i32 = 5;
 
-const DELETE: i64 = 1;
-const MERGE: i64 = 2;
 const FAILED: usize = 0xffffffff;
 
 let lanes: usize = 0;

@@ -1,4 +1,6 @@
 /** The public names of `@clortho/sst`. */
+
+export { ENCODED_BLOCK_BYTES_MAX, type EncodedBlock } from './assembly/block-workshop.ts';
 export { Block } from './block/block.ts';
 export { ChosenRows } from './block/chosen-rows.ts';
 export { WorkMemory } from './block/work-memory.ts';
@@ -32,8 +34,6 @@ export {
   KEY,
   LANES_MAX,
   MERGED,
-  MERGED_BLOCK_BYTES_MAX,
-  type MergedBlock,
   NEEDS,
   SUPERSEDED,
   type SupersededRow,
@@ -64,6 +64,7 @@ export {
 } from './row.ts';
 export { sortKeySlices, sortKeys } from './sort/sort-keys.ts';
 export type { SstSummary } from './summary.ts';
+export { BlockEncoder, type BlockEncoderOptions, type RowSlices } from './writer/block-encoder.ts';
 export { encodeBatch } from './writer/encode-batch.ts';
 export { type EncodeSstOptions, encodeSst } from './writer/encode-sst.ts';
 export { SparePieces } from './writer/spare-pieces.ts';

@@ -7,7 +7,7 @@
  */
 import {
   ChosenRows,
-  type MergedBlock,
+  type EncodedBlock,
   type MergingCursor,
   NEVER,
   PUT,
@@ -109,7 +109,7 @@ export class MergeOutputs {
   }
 
   /** Appends a block of a merge of blocks. Returns whether its file is full: it ends with the key in progress. */
-  appendBlock(block: MergedBlock): boolean {
+  appendBlock(block: EncodedBlock): boolean {
     return this.#main.appendBlock(block);
   }
 

@@ -11,7 +11,7 @@ import { compareBytes, compareSlices, copyBytes, EMPTY_BYTES, invariant, keySucc
 import {
   type Block,
   type ChosenRows,
-  type MergedBlock,
+  type EncodedBlock,
   type RangeDelete,
   type RowKind,
   type RowPosition,
@@ -112,7 +112,7 @@ export class OutputStream implements RowSink {
   }
 
   /** Appends a block of rows that come after all that was appended. Returns whether the file is full: it ends with the last key. */
-  appendBlock(block: MergedBlock): boolean {
+  appendBlock(block: EncodedBlock): boolean {
     const { firstKey } = block;
     this.#writer ??= this.#begin({ keyBytes: firstKey, keyStart: 0, keyEnd: firstKey.length });
     this.#writer.appendBlock(block);

@@ -11,11 +11,11 @@ import {
   BLOCK,
   BLOCKED,
   BlockMerge,
+  ENCODED_BLOCK_BYTES_MAX,
   END,
   KEY,
   LANES_MAX,
   MERGED,
-  MERGED_BLOCK_BYTES_MAX,
   NEEDS,
   NEVER,
   ROW,
@@ -71,7 +71,7 @@ export class PlainSteps implements MergeSteps {
       Math.max(1, Math.floor((job.targetFileBytes ?? TARGET_FILE_BYTES) / BLOCKS_PER_FILE_MIN)),
     );
     const isWritable =
-      (codec === 'lz4' || codec === 'none') && blockBytes <= MERGED_BLOCK_BYTES_MAX && blockBytes >= 1;
+      (codec === 'lz4' || codec === 'none') && blockBytes <= ENCODED_BLOCK_BYTES_MAX && blockBytes >= 1;
     if (!isPlain(job) || !isWritable || chains.length === 0 || chains.length > LANES_MAX) return undefined;
     const { horizon, pins } = plan.readable;
     const intoBase = plan.output === 'base';

@@ -1,17 +1,14 @@
 /** The operations of a group of batches on one family, in one piece of memory, numbered in the order in which they came. */
+import type { RowSlices } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { ParsedBatch } from '../input/batch.ts';
 import type { FamilyOperations, RangeOperation } from '../input/family-operations.ts';
 
-/** Operation i has the key `bytes[keyStarts[i], keyEnds[i])` and the value `bytes[keyEnds[i], valueEnds[i])`. */
-export interface Columns {
+/** A slice for each operation. */
+export interface Columns extends RowSlices {
   readonly family: Family;
-  readonly bytes: Uint8Array;
   /** How many of the bytes are theirs. */
   readonly length: number;
-  readonly keyStarts: Uint32Array;
-  readonly keyEnds: Uint32Array;
-  readonly valueEnds: Uint32Array;
   readonly kinds: Uint8Array;
   readonly ranges: readonly RangeOperation[];
 }
@@ -35,13 +32,16 @@ function join(parts: readonly FamilyOperations[]): Columns {
   const { family } = parts.at(-1) as FamilyOperations;
   let count = 0;
   let length = 0;
+  let [from, to] = [Number.POSITIVE_INFINITY, 0];
   for (const part of parts) {
+    from = Math.min(from, part.offsets[0] as number);
+    to = Math.max(to, part.offsets[2 * part.count] as number);
     count += part.count;
     length += usedBytes(part);
   }
   const shared = parts[0]?.bytes;
   const isTogether = shared !== undefined && parts.every((part) => part.bytes === shared);
-  const bytes = isTogether ? shared : new Uint8Array(length);
+  const bytes = isTogether ? shared.subarray(from, to) : new Uint8Array(length);
   const keyStarts = new Uint32Array(count);
   const keyEnds = new Uint32Array(count);
   const valueEnds = new Uint32Array(count);
@@ -53,7 +53,7 @@ function join(parts: readonly FamilyOperations[]): Columns {
     const { offsets } = part;
     const [start, used] = [offsets[0] as number, usedBytes(part)];
     // What is to be added to an offset.
-    const base = isTogether ? 0 : end - start;
+    const base = isTogether ? 0 - from : end - start;
     if (!isTogether) bytes.set(part.bytes.subarray(start, start + used), end);
     for (const range of part.ranges) ranges.push({ ...range, before: range.before + first });
     for (let index = 0; index < part.count; index += 1) {

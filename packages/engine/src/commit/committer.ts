@@ -42,7 +42,6 @@ import {
   stampEdit,
   swapHeads,
 } from '@clortho/manifest';
-import { SparePieces } from '@clortho/sst';
 import { abortable } from '../abortable.ts';
 import type { CommitToken, WriteResult } from '../api.ts';
 import type { ParsedBatch } from '../input/batch.ts';
@@ -57,7 +56,7 @@ import type { ViewKeeper } from '../view/view-keeper.ts';
 import { Answers } from './answers.ts';
 import type { BackPressure } from './back-pressure.ts';
 import type { Condition } from './condition.ts';
-import { type EncodedRows, encodeRows } from './encode-rows.ts';
+import { type EncodedRows, RowEncoder } from './encode-rows.ts';
 import { filesForHeads } from './head-room.ts';
 import { type RowPlace, type RowSet, reduceBatches } from './reduce.ts';
 
@@ -131,8 +130,6 @@ const GATHER_BYTES_MAX = 64 * 1024;
 const GATHER_MS_MAX = 4;
 /** How many groups of one batch are uploaded or committed at once: these cannot wait for each other in one group. */
 const SOLO_GROUPS_MAX = 4;
-/** How many rows are encoded between two looks at the clock. */
-const ROWS_PER_LOOK = 16;
 /** How often a lost race is tried again before the caller is told. */
 const RACES_MAX = 100;
 
@@ -157,8 +154,7 @@ export class Committer {
   /** The commits of groups that could not share one, oldest first: their uploads go on side by side. */
   readonly #ahead: Promise<void>[] = [];
   #lastTimestamp = 0;
-  /** For files in the making. */
-  readonly #spare = new SparePieces();
+  readonly #encoder: RowEncoder;
   /** The groups that left the queue and are not settled, and what of them is in a swap. */
   readonly #underway = new Set<readonly Pending[]>();
   #inSwap: readonly Pending[] = [];
@@ -171,6 +167,7 @@ export class Committer {
     this.#random = context.manifest.random;
     this.#pace = new Pace(this.#clock, 1);
     this.#answers = new Answers(this.#clock);
+    this.#encoder = new RowEncoder(this.#clock, this.#random, context.blockBytes);
     this.#room = budget(context.queueBytes);
   }
 
@@ -348,7 +345,7 @@ export class Committer {
     if (group.length === 0) return undefined;
     this.#underway.add(group);
     try {
-      const files = await this.#encode(rowsOf(group, this.#context.keeper.view));
+      const files = await this.#encoder.encode(rowsOf(group, this.#context.keeper.view));
       this.#release(group);
       return files;
     } catch (error) {
@@ -367,14 +364,6 @@ export class Committer {
   /** Gives up the room of batches that left the queue. */
   #release(batches: readonly Pending[]): void {
     this.#room.give(batches.reduce((sum, { batch }) => sum + batch.bytes, 0));
-  }
-
-  async #encode(sets: readonly RowSet[]): Promise<readonly EncodedRows[]> {
-    const pace = new Pace(this.#clock, ROWS_PER_LOOK);
-    const { blockBytes } = this.#context;
-    const files: EncodedRows[] = [];
-    for (const set of sets) files.push(await encodeRows(set, this.#random, blockBytes, pace, this.#spare));
-    return files;
   }
 
   #upload(files: readonly EncodedRows[]): Promise<readonly Upload[]> {
@@ -413,7 +402,7 @@ export class Committer {
         for (const pending of left) pending.isSent = true;
         if (left.length < waiting.length) {
           waiting = left;
-          uploads = await this.#upload(await this.#encode(rowsOf(left, keeper.view)));
+          uploads = await this.#upload(await this.#encoder.encode(rowsOf(left, keeper.view)));
         }
         uploads = await this.#fit(waiting, uploads, keeper.view);
         const result = await this.#tryCommit(waiting, uploads, token);
@@ -447,7 +436,7 @@ export class Committer {
     const isKept = ({ shard, family }: RowPlace): boolean =>
       kept.some(({ file: { place } }) => place.shard === shard && place.family === family);
     const moved = kept.length === uploads.length ? [] : rowsOf(group, view);
-    const added = await this.#upload(await this.#encode(moved.filter((set) => !isKept(set))));
+    const added = await this.#upload(await this.#encoder.encode(moved.filter((set) => !isKept(set))));
     const all = [...kept, ...added];
     const carried = all.filter(({ entry }) => entry.content !== undefined).map(({ file }) => file);
     const inHeads = filesForHeads(carried, view, this.#context.headFileBytes);

@@ -1,8 +1,8 @@
-/** From a reduced row set to the bytes of an L0 SST, and the edit entry that places it. */
-import { concatBytes, type Random } from '@clortho/base';
+/** From reduced row sets to the bytes of L0 SSTs, and the edit entries that place them. */
+import { type Clock, concatBytes, type Random } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import { NEVER, type RowKind, type SparePieces, SstWriter } from '@clortho/sst';
-import type { Pace } from '../pace.ts';
+import { BlockEncoder, NEVER, type RowKind, SparePieces, SstWriter } from '@clortho/sst';
+import { Pace } from '../pace.ts';
 import { fileEntryOf } from './file-entry-of.ts';
 import type { ReducedRows, RowPlace, RowSet } from './reduce.ts';
 
@@ -14,6 +14,10 @@ const HELD_ROWS_MAX = 1024;
 /** What a file has beside the bytes of its rows, at most, if they do not shrink: for each row, and for all. */
 const BYTES_PER_ROW = 24;
 const BYTES_PER_FILE = 4096;
+/** Fewer operations are appended one by one in less time than it takes to hand them to WebAssembly. */
+const BLOCK_ENCODER_ROWS_MIN = 32;
+/** How many rows are appended between two looks at the clock. */
+const ROWS_PER_LOOK = 16;
 
 /** A file ready to be uploaded. */
 export interface EncodedRows {
@@ -25,33 +29,90 @@ export interface EncodedRows {
   entry(id: string): FileEntry;
 }
 
-/**
- * Returns the SST of a row set. Its rows store no timestamp: they get that of the commit. A large one lets the event loop turn on
- * the way; `pace` counts its rows. It is made in memory out of `spares`, which gets that back.
- */
-export async function encodeRows(
-  set: RowSet,
-  random: Random,
-  blockBytes: number,
-  pace: Pace,
-  spares: SparePieces,
-): Promise<EncodedRows> {
-  const { shard, family, rows, rangeDeletes } = set;
-  const expectedBytes = expectedOf(rows);
-  const isKept = expectedBytes >= SPARE_BYTES_MIN && expectedBytes <= SPARE_BYTES_MAX;
-  const spare = isKept ? spares : undefined;
-  const writer = new SstWriter({
-    expectedBytes,
-    spare,
-    timestamps: 'absent',
-    blockBytes,
-    codec: family.record.codec,
-    collectors: family.collectors,
-    salt: random.uint32(),
-  });
+/** Makes the files of a store's commits. Their rows store no timestamp: they get that of the commit. */
+export class RowEncoder {
+  readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #blockBytes: number;
+  /** For files in the making. */
+  readonly #spare = new SparePieces();
+
+  /** `random` salts the files. */
+  constructor(clock: Clock, random: Random, blockBytes: number) {
+    this.#clock = clock;
+    this.#random = random;
+    this.#blockBytes = blockBytes;
+  }
+
+  /** Returns the SSTs of row sets, in their order. Large ones let the event loop turn on the way. */
+  async encode(sets: readonly RowSet[]): Promise<EncodedRows[]> {
+    const pace = new Pace(this.#clock, 1);
+    const files = new Map<RowSet, EncodedRows>();
+    for (const first of sets) {
+      if (files.has(first)) continue;
+      // The shards of a family share its columns, which are handed over once.
+      const blocks = this.#blockEncoderOf(first.rows);
+      const sharing =
+        blocks === undefined ? [first] : sets.filter(({ rows }) => rows.columns === first.rows.columns);
+      try {
+        for (const set of sharing) files.set(set, await this.#fileOf(set, blocks, pace));
+      } finally {
+        blocks?.release();
+      }
+    }
+    return sets.map((set) => files.get(set) as EncodedRows);
+  }
+
+  /** Returns none where rows have to be looked at one by one, or are few. */
+  #blockEncoderOf({ columns, values }: ReducedRows): BlockEncoder | undefined {
+    const { family, kinds } = columns;
+    if (kinds.length < BLOCK_ENCODER_ROWS_MIN || values.size > 0 || family.collectors.length > 0)
+      return undefined;
+    return BlockEncoder.begin(columns, { blockBytes: this.#blockBytes, codec: family.record.codec });
+  }
+
+  async #fileOf(set: RowSet, blocks: BlockEncoder | undefined, pace: Pace): Promise<EncodedRows> {
+    const { shard, family, rows, rangeDeletes } = set;
+    const expectedBytes = expectedOf(rows);
+    const isKept = expectedBytes >= SPARE_BYTES_MIN && expectedBytes <= SPARE_BYTES_MAX;
+    const spare = isKept ? this.#spare : undefined;
+    const writer = new SstWriter({
+      expectedBytes,
+      spare,
+      timestamps: 'absent',
+      blockBytes: this.#blockBytes,
+      codec: family.record.codec,
+      collectors: family.collectors,
+      salt: this.#random.uint32(),
+    });
+    if (blocks === undefined) {
+      for (let row = 0; row < rows.order.length; row += ROWS_PER_LOOK) {
+        appendRows(writer, rows, row, Math.min(row + ROWS_PER_LOOK, rows.order.length));
+        if (pace.isDue()) await pace.pause();
+      }
+    } else {
+      for (const block of blocks.blocks(rows.order, rows.kinds)) {
+        writer.appendBlock(block);
+        if (pace.isDue()) await pace.pause();
+      }
+    }
+    for (const { start, end } of rangeDeletes) writer.addRangeDelete({ start, end, timestamp: 0 });
+    const summary = writer.finish();
+    const tree = { family: family.record.number, tier: 'delta', level: 0, run: 0, uniform: true } as const;
+    return {
+      place: { shard, family },
+      bytes: inOnePiece(writer.take(), spare),
+      rows: rows.order.length <= HELD_ROWS_MAX && rangeDeletes.length === 0 ? rows : undefined,
+      entry: (id) => fileEntryOf(summary, { id, ...tree }),
+    };
+  }
+}
+
+/** Appends the rows `[from, to)`. */
+function appendRows(writer: SstWriter, rows: ReducedRows, from: number, to: number): void {
   const { order, kinds, values, columns } = rows;
   const { bytes, keyStarts, keyEnds, valueEnds } = columns;
-  for (let row = 0; row < order.length; row += 1) {
+  for (let row = from; row < to; row += 1) {
     const operation = order[row] as number;
     const keyStart = keyStarts[operation] as number;
     const keyEnd = keyEnds[operation] as number;
@@ -63,18 +124,7 @@ export async function encodeRows(
     } else {
       writer.append(bytes, keyStart, keyEnd, 0, NEVER, kind, folded, 0, folded.length);
     }
-    if (pace.isDue()) await pace.pause();
   }
-  for (const { start, end } of rangeDeletes) writer.addRangeDelete({ start, end, timestamp: 0 });
-  const summary = writer.finish();
-  const file = inOnePiece(writer.take(), spare);
-  const tree = { family: family.record.number, tier: 'delta', level: 0, run: 0, uniform: true } as const;
-  return {
-    place: { shard, family },
-    bytes: file,
-    rows: order.length <= HELD_ROWS_MAX && rangeDeletes.length === 0 ? rows : undefined,
-    entry: (id) => fileEntryOf(summary, { id, ...tree }),
-  };
 }
 
 /** Returns how large a file may become, about; it is smaller where its codec finds something. */

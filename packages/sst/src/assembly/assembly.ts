@@ -39,6 +39,8 @@ export interface AssemblyFunctions {
   beginFile(): void;
   winner(): number;
   run(): number;
+  beginSlices(slices: number, bytes: number, blockBytes: number, packs: boolean): number;
+  encodeSlices(from: number, to: number): number;
   readonly rowsLeft: { readonly value: number };
   readonly facts: { readonly value: number };
 }

@@ -11,7 +11,6 @@
  * - At most 2^21 lines (64 MiB), so that the product above is exact in a double.
  */
 import { ClorthoError } from '@clortho/base';
-import { writeUint32 } from '../column/integers.ts';
 import { corruptSection, type Section } from '../section.ts';
 import type { ByteSink } from '../sink.ts';
 import type { Filter, FilterFamily } from './filter.ts';
@@ -20,7 +19,6 @@ import type { HashPairs } from './key-hashes.ts';
 /** The id of the family in a file. */
 export const SPLIT_BLOCK_BLOOM_ID = 1;
 
-const LINE_WORDS = 8;
 const LINE_BYTES = 32;
 const LINES_MAX = 2 ** 21;
 const BITS_PER_KEY = 12;
@@ -73,7 +71,7 @@ class SplitBlockBloom implements Filter {
 
   mayContain(low: number, high: number): boolean {
     const words = this.#words;
-    const at = lineOf(high, this.#lines) * 4;
+    const at = lineOf(high, this.#lines);
     return (
       ((words.getInt32(at, true) >>> (Math.imul(low, SALT_0) >>> 27)) &
         (words.getInt32(at + 4, true) >>> (Math.imul(low, SALT_1) >>> 27)) &
@@ -89,33 +87,39 @@ class SplitBlockBloom implements Filter {
   }
 }
 
-function encode(sink: ByteSink, hashes: HashPairs, lines: number): void {
-  const words = new Uint32Array(lines * LINE_WORDS);
-  const { count, halves } = hashes;
-  for (let index = 0; index < count; index += 1) {
-    const low = halves[index * 2] as number;
-    const at = lineOf(halves[index * 2 + 1] as number, lines);
-    set(words, at, Math.imul(low, SALT_0));
-    set(words, at + 1, Math.imul(low, SALT_1));
-    set(words, at + 2, Math.imul(low, SALT_2));
-    set(words, at + 3, Math.imul(low, SALT_3));
-    set(words, at + 4, Math.imul(low, SALT_4));
-    set(words, at + 5, Math.imul(low, SALT_5));
-    set(words, at + 6, Math.imul(low, SALT_6));
-    set(words, at + 7, Math.imul(low, SALT_7));
-  }
+function encode(sink: ByteSink, { count, halves }: HashPairs, lines: number): void {
   sink.byte(SPLIT_BLOCK_BLOOM_ID);
-  const start = sink.reserve(words.length * 4);
-  for (let index = 0; index < words.length; index += 1) {
-    writeUint32(sink.bytes, start + index * 4, words[index] as number);
+  const start = sink.reserve(lines * LINE_BYTES);
+  const { buffer, byteOffset, length } = sink.bytes.subarray(start, sink.offset).fill(0);
+  // Signed: small integers to the engine, which makes no objects of them.
+  addAll(
+    new DataView(buffer, byteOffset, length),
+    lines,
+    new Int32Array(halves.buffer, halves.byteOffset, 2 * count),
+  );
+}
+
+/** By itself: V8 compiles a loop while it runs, and again for every statement behind it that has not run yet. */
+function addAll(words: DataView, lines: number, halves: Int32Array): void {
+  for (let index = 0; index < halves.length; index += 2) {
+    const low = halves[index] as number;
+    const at = lineOf((halves[index + 1] as number) >>> 0, lines);
+    set(words, at, Math.imul(low, SALT_0));
+    set(words, at + 4, Math.imul(low, SALT_1));
+    set(words, at + 8, Math.imul(low, SALT_2));
+    set(words, at + 12, Math.imul(low, SALT_3));
+    set(words, at + 16, Math.imul(low, SALT_4));
+    set(words, at + 20, Math.imul(low, SALT_5));
+    set(words, at + 24, Math.imul(low, SALT_6));
+    set(words, at + 28, Math.imul(low, SALT_7));
   }
 }
 
-function set(words: Uint32Array, at: number, mixed: number): void {
-  words[at] = (words[at] as number) | (1 << (mixed >>> 27));
+function set(words: DataView, at: number, mixed: number): void {
+  words.setInt32(at, words.getInt32(at, true) | (1 << (mixed >>> 27)), true);
 }
 
-/** Returns the first word of the line of a hash. */
+/** Returns the first byte of the line of a hash. */
 function lineOf(high: number, lines: number): number {
-  return Math.floor((high * lines) / UINT32_END) * LINE_WORDS;
+  return Math.floor((high * lines) / UINT32_END) * LINE_BYTES;
 }

@@ -11,7 +11,8 @@
  * Invariants:
  * - Views are valid until the next call.
  */
-import { type Assembly, type AssemblyFunctions, newAssembly } from '../assembly/assembly.ts';
+import type { AssemblyFunctions } from '../assembly/assembly.ts';
+import { BlockWorkshop, type EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Codec } from '../codec/codec.ts';
 import { lz4 } from '../codec/lz4.ts';
 import { none } from '../codec/none.ts';
@@ -43,26 +44,6 @@ export interface BlockMergeOptions {
   readonly pins: readonly number[];
 }
 
-/** Rows as they are to be stored. Bytes are views. */
-export interface MergedBlock {
-  readonly payload: Uint8Array;
-  readonly isCompressed: boolean;
-  readonly rawBytes: number;
-  readonly rows: number;
-  readonly deletes: number;
-  /** The bytes of keys and values. */
-  readonly rowBytes: number;
-  readonly firstKey: Uint8Array;
-  readonly lastKey: Uint8Array;
-  readonly firstTimestamp: number;
-  readonly minTimestamp: number;
-  readonly maxTimestamp: number;
-  readonly minEnd: number;
-  readonly maxEnd: number;
-  /** The hashes of the keys that no block before had, low half and high half in turn. */
-  readonly hashes: Uint32Array;
-}
-
 /** A put that ended: key and value are slices of `bytes`. */
 export interface SupersededRow {
   readonly bytes: Uint8Array;
@@ -76,47 +57,35 @@ export interface SupersededRow {
 
 /** The most inputs of a merge: each may need room for the largest block there is. */
 export const LANES_MAX = 16;
-/** The largest `blockBytes`: the columns of a block in progress are laid out for as many rows as it may have. */
-export const MERGED_BLOCK_BYTES_MAX: number = 1024 * 1024;
 
 /** `run` of the module found rows that cannot be. */
 const DAMAGED = 5;
 /** No bound. */
 const UNBOUNDED = 0xffff_ffff;
-const MEMORY_BYTES = 2 * 1024 * 1024;
-/** One that is dropped is garbage that V8 collects at once, everything else with it. What nobody wrote to is no memory. */
-const MEMORY_BYTES_KEPT = 96 * 1024 * 1024;
-const SPARE_MAX = 3;
-/** Instances of merges that are over, for those to come. */
-const spare: Assembly[] = [];
 
 /** See the module. */
 export class BlockMerge {
   /** The lane that needs a block. */
   lane = 0;
-  readonly #assembly: Assembly;
+  readonly #workshop: BlockWorkshop;
   readonly #functions: AssemblyFunctions;
   readonly #sources: (StoredBlocks | undefined)[];
-  #bytes: Uint8Array;
-  #facts: Float64Array;
 
-  private constructor(assembly: Assembly, options: BlockMergeOptions) {
+  private constructor(workshop: BlockWorkshop, options: BlockMergeOptions) {
     const { lanes, blockBytes, codec, intoBase, horizon, pins } = options;
-    this.#assembly = assembly;
-    this.#functions = assembly.functions;
+    this.#workshop = workshop;
+    this.#functions = workshop.functions;
     this.#sources = Array.from({ length: lanes }, () => undefined);
     const packs = codec === 'lz4';
     const pinsAt = this.#functions.begin(lanes, blockBytes, packs, intoBase, horizon, pins.length);
-    this.#bytes = new Uint8Array(assembly.memory.buffer);
-    this.#facts = new Float64Array(0);
-    this.#look();
-    new Float64Array(assembly.memory.buffer, pinsAt, pins.length).set(pins);
+    workshop.look();
+    new Float64Array(workshop.bytes.buffer, pinsAt, pins.length).set(pins);
   }
 
   /** Begins a merge; `undefined` on a runtime without WebAssembly. */
   static begin(options: BlockMergeOptions): BlockMerge | undefined {
-    const assembly = spare.pop() ?? newAssembly(MEMORY_BYTES);
-    return assembly && new BlockMerge(assembly, options);
+    const workshop = BlockWorkshop.take();
+    return workshop && new BlockMerge(workshop, options);
   }
 
   /**
@@ -138,10 +107,10 @@ export class BlockMerge {
     const room = functions.roomForBlock(lane, payload.length, rawBytes, isCompressed) >>> 0;
     const lowerAt = lower && functions.roomForBytes(lower.length) >>> 0;
     const upperAt = upper && functions.roomForBytes(upper.length) >>> 0;
-    this.#look();
-    this.#bytes.set(payload, room);
-    if (lower !== undefined) this.#bytes.set(lower, lowerAt);
-    if (upper !== undefined) this.#bytes.set(upper, upperAt);
+    this.#workshop.look();
+    this.#workshop.bytes.set(payload, room);
+    if (lower !== undefined) this.#workshop.bytes.set(lower, lowerAt);
+    if (upper !== undefined) this.#workshop.bytes.set(upper, upperAt);
     const entered = functions.enter(
       lane,
       payload.length,
@@ -172,7 +141,7 @@ export class BlockMerge {
   run(): number {
     const stop = this.#functions.run();
     if (stop === NEEDS) this.lane = this.#functions.winner();
-    else if (stop !== MERGED) this.#look();
+    else if (stop !== MERGED) this.#workshop.look();
     if (stop === DAMAGED) {
       const source = this.#sources[this.#functions.winner()];
       if (source !== undefined) damaged(source);
@@ -196,34 +165,16 @@ export class BlockMerge {
   }
 
   /** What `BLOCK` was returned for. */
-  get block(): MergedBlock {
-    const facts = this.#facts;
-    const at = (fact: number): number => facts[fact] as number;
-    const keys = at(7);
-    return {
-      payload: this.#bytes.subarray(at(0), at(0) + at(1)),
-      isCompressed: at(2) === 1,
-      rawBytes: at(3),
-      rows: at(4),
-      deletes: at(5),
-      rowBytes: at(6),
-      firstKey: this.#bytes.subarray(keys, keys + at(8)),
-      lastKey: this.#bytes.subarray(keys + at(9), keys + at(10)),
-      firstTimestamp: at(11),
-      minTimestamp: at(12),
-      maxTimestamp: at(13),
-      minEnd: at(14),
-      maxEnd: at(15),
-      hashes: new Uint32Array(this.#bytes.buffer, at(16), 2 * at(17)),
-    };
+  get block(): EncodedBlock {
+    return this.#workshop.block;
   }
 
   /** What `SUPERSEDED` was returned for. */
   get superseded(): SupersededRow {
-    const facts = this.#facts;
+    const { bytes, facts } = this.#workshop;
     const at = (fact: number): number => facts[fact] as number;
     return {
-      bytes: this.#bytes,
+      bytes,
       keyStart: at(0),
       keyEnd: at(0) + at(1),
       timestamp: at(2),
@@ -235,8 +186,7 @@ export class BlockMerge {
 
   /** Gives up the memory. The merge must not be used afterwards. */
   release(): void {
-    const { memory } = this.#assembly;
-    if (spare.length < SPARE_MAX && memory.buffer.byteLength <= MEMORY_BYTES_KEPT) spare.push(this.#assembly);
+    this.#workshop.release();
   }
 
   /** Tells whether a lane stands on the row that the index has of its block. */
@@ -249,15 +199,7 @@ export class BlockMerge {
 
   #keyOf(lane: number): Uint8Array {
     const start = this.#functions.keyAt(lane) >>> 0;
-    return this.#bytes.subarray(start, start + this.#functions.keyLengthAt(lane));
-  }
-
-  /** Takes new views if the memory has grown. */
-  #look(): void {
-    const { buffer } = this.#assembly.memory;
-    if (this.#bytes.buffer !== buffer) this.#bytes = new Uint8Array(buffer);
-    if (this.#facts.buffer !== buffer)
-      this.#facts = new Float64Array(buffer, this.#functions.facts.value >>> 0, 18);
+    return this.#workshop.bytes.subarray(start, start + this.#functions.keyLengthAt(lane));
   }
 }
 

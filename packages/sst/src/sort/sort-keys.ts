@@ -6,7 +6,7 @@
  *     windows     [ "123" ]    [ "007" ]    [ "123" ]            two 32-bit numbers each
  *     order       1            0            2                    places in the input, stable
  *
- * A pass per byte that differs among the windows, over arrays of numbers: 0.1 µs per key where comparing byte strings
+ * A pass per 8 or 12 bits that differ among the windows, over arrays of numbers: 0.1 µs per key where comparing byte strings
  * takes 1.5 µs.
  *
  * Invariants:
@@ -15,7 +15,10 @@
 import { compareSlices, concatBytes } from '@clortho/base';
 import { windowOf } from '../column/keys.ts';
 
-const DIGITS = 256;
+/** How many bits a pass sorts by, and from how many keys on it pays to count by more. */
+const DIGIT_BITS_FEW = 8;
+const DIGIT_BITS_MANY = 12;
+const MANY_KEYS = 2048;
 /** Below this many keys the passes cost more than comparisons. */
 const RADIX_KEYS_MIN = 64;
 const WINDOW_BYTES = 4;
@@ -49,10 +52,11 @@ export function sortKeySlices(bytes: Uint8Array, starts: Uint32Array, ends: Uint
   const order = new Uint32Array(starts.length);
   for (let place = 0; place < order.length; place += 1) order[place] = place;
   if (order.length < RADIX_KEYS_MIN) return sortByComparing(order, keys);
-  const shared = sharedLength(keys);
-  const high = windowsAt(keys, shared);
-  const low = windowsAt(keys, shared + WINDOW_BYTES);
-  const sorted = sortByWindow(sortByWindow(order, low), high);
+  const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const shared = sharedLength(keys, words);
+  const high = windowsAt(keys, words, shared);
+  const low = windowsAt(keys, words, shared + WINDOW_BYTES);
+  const sorted = sortByWindows(order, [low, high]);
   sortTies(sorted, keys, high, low, shared + 2 * WINDOW_BYTES);
   return sorted;
 }
@@ -72,61 +76,87 @@ function sortByComparing(order: Uint32Array, { bytes, starts, ends }: KeySlices)
 }
 
 /** Returns how many leading bytes all keys have in common. */
-function sharedLength({ bytes, starts, ends }: KeySlices): number {
+function sharedLength({ bytes, starts, ends }: KeySlices, words: DataView): number {
   const first = starts[0] as number;
   let length = (ends[0] as number) - first;
-  for (let place = 1; place < starts.length; place += 1) {
+  for (let place = 1; place < starts.length && length > 0; place += 1) {
     const start = starts[place] as number;
     length = Math.min(length, (ends[place] as number) - start);
     let index = 0;
+    while (index + 4 <= length && words.getInt32(start + index) === words.getInt32(first + index)) index += 4;
     while (index < length && bytes[start + index] === bytes[first + index]) index += 1;
     length = index;
   }
   return length;
 }
 
-function windowsAt({ bytes, starts, ends }: KeySlices, from: number): Uint32Array {
-  const windows = new Uint32Array(starts.length);
+function windowsAt({ bytes, starts, ends }: KeySlices, words: DataView, from: number): Int32Array {
+  const windows = new Int32Array(starts.length);
   for (let place = 0; place < windows.length; place += 1) {
-    windows[place] = windowOf(bytes, (starts[place] as number) + from, ends[place] as number);
+    const start = (starts[place] as number) + from;
+    const end = ends[place] as number;
+    windows[place] = start + WINDOW_BYTES <= end ? words.getInt32(start) : windowOf(bytes, start, end);
   }
   return windows;
 }
 
-/** Returns the order, stably sorted by windows: least significant byte first, skipping bytes that are all the same. */
-function sortByWindow(order: Uint32Array, windows: Uint32Array): Uint32Array {
+/** Returns the order, stably sorted by windows, the least significant first; bits that are the same in all are skipped. */
+function sortByWindows(order: Uint32Array, all: readonly Int32Array[]): Uint32Array {
+  const mask = 2 ** (order.length < MANY_KEYS ? DIGIT_BITS_FEW : DIGIT_BITS_MANY) - 1;
   let from = order;
-  let to: Uint32Array | undefined;
-  const starts = new Uint32Array(DIGITS + 1);
-  for (let shift = 0; shift < 32; shift += 8) {
-    starts.fill(0);
-    for (let place = 0; place < windows.length; place += 1) {
-      const next = (((windows[place] as number) >>> shift) & 0xff) + 1;
-      starts[next] = (starts[next] as number) + 1;
+  let to: Uint32Array = new Uint32Array(order.length);
+  for (const windows of all) {
+    for (let bits = differingBits(windows); bits !== 0; [from, to] = [to, from]) {
+      const shift = 31 - Math.clz32(bits & -bits);
+      sortByDigit(from, to, windows, shift, (bits >>> shift) & mask);
+      bits &= ~(mask << shift);
     }
-    if (starts.includes(windows.length)) continue;
-    for (let digit = 0; digit < DIGITS; digit += 1) {
-      starts[digit + 1] = (starts[digit + 1] as number) + (starts[digit] as number);
-    }
-    to ??= new Uint32Array(order.length);
-    for (let index = 0; index < from.length; index += 1) {
-      const place = from[index] as number;
-      const digit = ((windows[place] as number) >>> shift) & 0xff;
-      const at = starts[digit] as number;
-      to[at] = place;
-      starts[digit] = at + 1;
-    }
-    [from, to] = [to, from];
   }
   return from;
+}
+
+function differingBits(windows: Int32Array): number {
+  const first = windows[0] as number;
+  let bits = 0;
+  for (let place = 1; place < windows.length; place += 1) bits |= (windows[place] as number) ^ first;
+  return bits;
+}
+
+/** By digit, within one pass: how many keys have it, then where the next of them goes. */
+const counts = new Int32Array(2 ** DIGIT_BITS_MANY);
+
+function sortByDigit(
+  from: Uint32Array,
+  to: Uint32Array,
+  windows: Int32Array,
+  shift: number,
+  mask: number,
+): void {
+  counts.fill(0, 0, mask + 1);
+  for (let place = 0; place < windows.length; place += 1) {
+    const digit = ((windows[place] as number) >>> shift) & mask;
+    counts[digit] = (counts[digit] as number) + 1;
+  }
+  for (let digit = 0, start = 0; digit <= mask; digit += 1) {
+    const count = counts[digit] as number;
+    counts[digit] = start;
+    start += count;
+  }
+  for (let index = 0; index < from.length; index += 1) {
+    const place = from[index] as number;
+    const digit = ((windows[place] as number) >>> shift) & mask;
+    const at = counts[digit] as number;
+    to[at] = place;
+    counts[digit] = at + 1;
+  }
 }
 
 /** Sorts runs of equal windows by whole keys, unless all of a run are known to be equal. */
 function sortTies(
   order: Uint32Array,
   keys: KeySlices,
-  high: Uint32Array,
-  low: Uint32Array,
+  high: Int32Array,
+  low: Int32Array,
   known: number,
 ): void {
   const { starts, ends } = keys;

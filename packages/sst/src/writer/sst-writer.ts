@@ -13,6 +13,7 @@
  * - A row out of order is refused before it changes anything; the writer stays usable.
  */
 import { ClorthoError, compareBytes, compareSlices, copyBytes } from '@clortho/base';
+import type { EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Block } from '../block/block.ts';
 import { BlockBuilder } from '../block/block-builder.ts';
 import type { ChosenRows } from '../block/chosen-rows.ts';
@@ -39,7 +40,6 @@ import {
   RANGE_DELETES_MAX,
   VALUE_BYTES_MAX,
 } from '../limits.ts';
-import type { MergedBlock } from '../merge/block-merge.ts';
 import { DELETE, MERGE, NEVER, type RangeDelete, type Row, type RowKind, type RowPosition } from '../row.ts';
 import { ByteSink } from '../sink.ts';
 import type { SstSummary } from '../summary.ts';
@@ -167,12 +167,12 @@ export class SstWriter {
   }
 
   /**
-   * Appends a block that a {@link BlockMerge} made for the codec of this file, copying its bytes. Its rows come after all that were
-   * appended, which is not checked again. Not for files with collectors or without timestamps.
+   * Appends a block that was made for the codec of this file, copying its bytes: by a {@link BlockMerge}, or for a file without timestamps
+   * by a {@link BlockEncoder}. Its rows come after all that were appended, which is not checked again. Not for files with collectors.
    *
    * @throws {ClorthoError} `CLORTHO_CLOSED` after {@link finish}; `CLORTHO_INVALID` if the file has too many blocks.
    */
-  appendBlock(block: MergedBlock): void {
+  appendBlock(block: EncodedBlock): void {
     if (this.#finished) throw finishedError();
     this.#flush();
     this.#checkBlocks();
@@ -185,6 +185,7 @@ export class SstWriter {
     this.#lastTimestamp = Number.NEGATIVE_INFINITY;
     this.#rows += block.rows;
     this.#deletes += block.deletes;
+    this.#merges += block.merges;
     this.#rawBytes += block.rowBytes;
   }
 

@@ -1,0 +1,67 @@
+/**
+ * Blocks of rows that lie in one piece of memory: the loop of `src/writer/block-encoder.ts`, which says what it is for.
+ *
+ *     bytes    [ key value | key value | … ]      slice i: key start, key end, value end
+ *     order    2 0 1 …                            ──▶ block in progress ──full──▶ encoded
+ *
+ * Invariants:
+ * - Nothing is trusted: a row that names no slice, lies outside of the bytes, or does not sort after the one before is refused.
+ */
+import { appendRow, beginBlocks, encodeBlock, isFullFor } from './block';
+import { compareKeys } from './keys';
+import { KEY_BYTES_MAX, Lane, MERGE, NUMBER_MAX } from './lane';
+import { releaseAll, reserve } from './memory';
+
+let count: usize = 0;
+let keyStarts: usize = 0;
+let length: usize = 0;
+/** Shows the row that was appended last. */
+let shown: usize = 0;
+
+/**
+ * Begins with so many slices of so many bytes. Returns where they go, one behind the other: key starts, key ends, value ends and the
+ * order, in 32 bits each; the kinds of the order, in 8; the bytes.
+ */
+export function beginSlices(slices: usize, bytes: usize, blockBytes: usize, packs: bool): usize {
+  releaseAll();
+  beginBlocks(blockBytes, packs);
+  shown = reserve(offsetof<Lane>());
+  count = slices;
+  length = bytes;
+  keyStarts = reserve(17 * slices + bytes);
+  return keyStarts;
+}
+
+/** Encodes one block of the rows `[from, to)` of the order, which are some. Returns where it ends, or `~row` for one that is refused. */
+export function encodeSlices(from: i32, to: i32): i32 {
+  const keyEnds = keyStarts + 4 * count;
+  const valueEnds = keyEnds + 4 * count;
+  const order = valueEnds + 4 * count;
+  const kinds = order + 4 * count;
+  const bytes = kinds + count;
+  const lane = changetype<Lane>(shown);
+  lane.timestamp = 0;
+  lane.end = NUMBER_MAX;
+  let row = from;
+  for (; row < to; row += 1) {
+    const slice = <usize>load<u32>(order + 4 * row);
+    if (slice >= count) return ~row;
+    const keyStart = <usize>load<u32>(keyStarts + 4 * slice);
+    const keyEnd = <usize>load<u32>(keyEnds + 4 * slice);
+    const valueEnd = <usize>load<u32>(valueEnds + 4 * slice);
+    const kind = <i64>load<u8>(kinds + row);
+    if (keyStart > keyEnd || keyEnd > valueEnd || valueEnd > length) return ~row;
+    if (keyEnd - keyStart > KEY_BYTES_MAX || kind > MERGE) return ~row;
+    if (isFullFor(valueEnd - keyStart)) break;
+    if (row > 0 && compareKeys(bytes + keyStart, keyEnd - keyStart, lane.key, lane.keyLength, 0) <= 0)
+      return ~row;
+    lane.key = bytes + keyStart;
+    lane.keyLength = keyEnd - keyStart;
+    lane.value = bytes + keyEnd;
+    lane.valueLength = valueEnd - keyEnd;
+    lane.kind = kind;
+    appendRow(lane, true);
+  }
+  encodeBlock();
+  return row;
+}
