@@ -559,6 +559,7 @@ export class Store {
     const { catalog, options } = this.#parts;
     return new Tables({
       files,
+      clock: this.#parts.manifest.clock,
       cacheBytes: Math.ceil((options.cacheBytes ?? CACHE_BYTES) * (1 - ROW_FRACTION)),
       tableBytes: options.tableBytes ?? 64 * MIB,
       collectors: (family) => catalog.collectorsOf(family),

@@ -27,6 +27,7 @@ const RSS_MIB_BESIDE_CACHE = 150;
 const STALL_MS_MOST = 10;
 const READS = ['get', 'get-sync', 'missing', 'missing-sync', 'get-many', 'scan', 'scan-50'];
 const COMMITS = ['durable-8', 'durable-1'];
+const MIXED = ['ycsb-a', 'ycsb-b', 'ycsb-c', 'ycsb-d', 'ycsb-e', 'ycsb-f', 'p99-beside'];
 
 /** All promises. */
 export const BARS: readonly Bar[] = [
@@ -55,6 +56,8 @@ export const BARS: readonly Bar[] = [
   { workload: 'cloud-get', most: 1.05 },
   { workload: 'cloud-scan', most: 1.3 },
   { workload: 'cloud-zipf', against: 'slatedb', most: 0.33 },
-  ...READS.map((workload): Bar => ({ workload, measure: 'rssMiB', most: CACHE_MIB + RSS_MIB_BESIDE_CACHE })),
+  ...[...READS, ...COMMITS, ...MIXED].map(
+    (workload): Bar => ({ workload, measure: 'rssMiB', most: CACHE_MIB + RSS_MIB_BESIDE_CACHE }),
+  ),
   ...[...READS, ...COMMITS].map((workload): Bar => ({ workload, measure: 'stallMs', most: STALL_MS_MOST })),
 ];

@@ -83,7 +83,19 @@ export const PEERS: readonly Peer[] = [
     name: 'unmerged',
     isKernel: true,
     persistent: true,
-    driver: async () => (await import('./drivers/clortho.ts')).openUnmerged,
+    driver: async () => (await import('./kernels/fewer-merges.ts')).openUnmerged,
+  },
+  {
+    name: 'least-merged',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/fewer-merges.ts')).openLeastMerged,
+  },
+  {
+    name: 'twelve-runs',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/fewer-merges.ts')).openTwelveRuns,
   },
   {
     name: 'bare-commits',

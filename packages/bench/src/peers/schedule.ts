@@ -7,7 +7,7 @@
  * Invariants:
  * - One process works at a time; the others wait.
  * - Each round begins with another peer, so that nobody always comes after the same one.
- * - Whoever fails leaves the group, and the results say so; a peer that cannot be loaded leaves altogether.
+ * - Whoever fails leaves the group, in the cloud at first only the round, and the results say so; a peer that cannot be loaded leaves altogether.
  */
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -68,6 +68,7 @@ class Comparison {
   readonly #plan: Plan;
   readonly #folder: string;
   readonly #progress: Progress;
+  readonly #startedAgain = new Set<Peer>();
   #peers: readonly Peer[];
 
   constructor(plan: Plan, peers: readonly Peer[], folder: string, progress: Progress) {
@@ -118,13 +119,14 @@ class Comparison {
     group: Group,
     workload: Workload,
     present: Set<Peer>,
-    subjects: ReadonlyMap<string, Subject<Sample | undefined>>,
+    subjects: Map<string, Subject<Sample | undefined>>,
   ): AsyncGenerator<void> {
     const peers = [...present];
     const samples = new Map<string, Sample[]>(peers.map(({ name }) => [name, []]));
     const slow = new Set<string>();
-    for (let round = 0; round < group.rounds; round += 1) {
-      this.#progress.begin(`${workload.name}: round ${round + 1} of ${group.rounds}`);
+    const { rounds = group.rounds } = workload;
+    for (let round = 0; round < rounds; round += 1) {
+      this.#progress.begin(`${workload.name}: round ${round + 1} of ${rounds}`);
       const first = round % Math.max(1, peers.length);
       for (const peer of [...peers.slice(first), ...peers.slice(0, first)]) {
         if (!present.has(peer) || slow.has(peer.name)) continue;
@@ -136,11 +138,25 @@ class Comparison {
           if (group.isFreshEachRound) await subject.end();
           if (systemClock.monotonic() - began > ROUNDS_MOST * 1000 * this.#plan.seconds) slow.add(peer.name);
         });
-        if (!isThere) present.delete(peer);
+        if (!isThere && !(await this.#startAgain(peer, group, subjects))) present.delete(peer);
       }
       yield;
     }
     for (const [peer, taken] of samples) this.lines.push({ workload: workload.name, peer, samples: taken });
+  }
+
+  /** Gives another store that failed in the cloud one new process: SlateDB hangs there at times. Returns whether it is back. */
+  async #startAgain(
+    peer: Peer,
+    group: Group,
+    subjects: Map<string, Subject<Sample | undefined>>,
+  ): Promise<boolean> {
+    if (!group.needsCloud || peer.name === CLORTHO || this.#startedAgain.has(peer)) return false;
+    this.#startedAgain.add(peer);
+    rmSync(join(this.#folder, group.name, peer.name), { recursive: true, force: true });
+    return this.#orLeave(peer, group.name, async () => {
+      subjects.set(peer.name, await this.#startIn(peer, group));
+    });
   }
 
   #startIn(peer: Peer, { name, module, durable, loaded }: Group): Promise<Subject<Sample | undefined>> {

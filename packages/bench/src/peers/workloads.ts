@@ -14,6 +14,8 @@ export interface Workload {
   readonly unit: 'ops/s' | 'ms' | '×' | 'requests';
   /** What one operation is. */
   readonly of: string;
+  /** Times that it is measured, if more often than the others of its group: it lies nearer to a bar than rounds differ. */
+  readonly rounds?: number;
 }
 
 /** Workloads that share a process. */
@@ -83,7 +85,7 @@ export const GROUPS: readonly Group[] = [
     name: 'durable-8',
     durable: true,
     needsDisk: true,
-    workloads: [rate('durable-8', 'durable batches of 1,000, 8 in flight', 'rows')],
+    workloads: [{ ...rate('durable-8', 'durable batches of 1,000, 8 in flight', 'rows'), rounds: 5 }],
   },
   {
     ...WRITES,
@@ -114,7 +116,7 @@ export const GROUPS: readonly Group[] = [
       rate('get-many', 'getMany(100)', 'keys'),
       rate('scan', 'full scan; Clortho: `for await`', 'rows'),
       rate('scan-chunks', 'full scan in chunks', 'rows'),
-      rate('scan-50', 'scans of 50', 'scans'),
+      { ...rate('scan-50', 'scans of 50', 'scans'), rounds: 11 },
     ],
   },
   {
@@ -160,7 +162,7 @@ export const GROUPS: readonly Group[] = [
     durable: true,
     needsDisk: true,
     loaded: 'copy',
-    rounds: 5,
+    rounds: 15,
     module: './run/past-process.js',
     needsPast: true,
     takesTurns: true,

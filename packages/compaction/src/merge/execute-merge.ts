@@ -43,6 +43,8 @@ export interface ExecuteOptions extends MergeRunOptions {
 }
 
 const SLICE_MS = 8;
+/** Progress is told after the first slice, and then so often: it may have to wake another thread. */
+const REPORT_MS = 50;
 
 /**
  * Executes `job.plan` on the calling thread and returns the facts of the outputs, whose bytes went to `io.emit`.
@@ -84,12 +86,16 @@ export async function executeMerge(
     );
   try {
     let sliceStart = clock.monotonic();
+    let reported = Number.NEGATIVE_INFINITY;
     while (!rows.isAtEnd) {
       const step = rows.advance();
       if (step === 'blocked') await rows.load(signal);
       else if (step !== 'rows') await run.emit(step);
       if (clock.monotonic() - sliceStart < sliceMs) continue;
-      run.report(rows.read);
+      if (sliceStart - reported >= REPORT_MS) {
+        run.report(rows.read);
+        reported = sliceStart;
+      }
       await clock.sleep(0, signal);
       throwIfAborted(signal);
       sliceStart = clock.monotonic();

@@ -25,10 +25,7 @@ import type { RowSink } from './merge-rules.ts';
 
 const MEASUREMENTS_PER_FILE = 64;
 
-/**
- * How much more memory is set aside for a file than is expected of it. What is above 32 MiB a C library maps for itself and
- * gives back at once when it is freed; of less, it keeps what several threads have freed.
- */
+/** How much more memory is set aside for a file than is expected of it. */
 const EXPECTED_SLACK = 1 / 32;
 const EXPECTED_SLACK_BYTES = 256 * 1024;
 

@@ -4,10 +4,11 @@
  * Loaded by the pool from the built package, by its file and the name of its function.
  */
 import type { MessagePort } from 'node:worker_threads';
-import { abortedError, throwIfAborted } from '@clortho/base';
+import { abortedError, freeMemory, systemClock, throwIfAborted } from '@clortho/base';
 import { SparePieces } from '@clortho/sst';
 import { executeMerge } from '../merge/execute-merge.ts';
 import type { MergeIo, MergeProgress } from '../merge/merge-job.ts';
+import { bytesOf } from '../strategy/runs.ts';
 import {
   type CallerMessage,
   encodeError,
@@ -17,25 +18,44 @@ import {
   type WorkerTask,
 } from './wire.ts';
 
-/** For all merges of the thread; it goes with the thread, when that is idle. */
-const spare = new SparePieces();
+/** Merges that share a thread take turns. Writers may be waiting for a small one, so its turns are the longer ones. */
+const SMALL_BYTES = 8 * 1024 * 1024;
+const SMALL_SLICE_MS = 16;
+const LARGE_SLICE_MS = 2;
+
+/** Large merges come one after the other, or seldom: the memory of their outputs waits so long for the next. */
+const SPARE_MS = 500;
+
+const smallSpare = new SparePieces();
+const largeSpare = new SparePieces();
+let largeMerges = 0;
 
 /** Executes a merge; never rejects. */
 export async function mergeInWorker({ job, port }: WorkerTask): Promise<WorkerOutcome> {
   const caller = callerThread(port);
+  const isLarge = bytesOf(job.plan.inputs) > SMALL_BYTES;
+  if (isLarge) largeMerges += 1;
   try {
     const onProgress = (progress: MergeProgress): void => caller.send({ type: 'progress', progress });
     const result = await executeMerge(job, caller.io, {
       signal: caller.signal,
       onProgress,
-      spare,
+      spare: isLarge ? largeSpare : smallSpare,
+      sliceMs: isLarge ? LARGE_SLICE_MS : SMALL_SLICE_MS,
     });
     return { result };
   } catch (error) {
     return { error: encodeError(error) };
   } finally {
     port.close();
+    if (isLarge) void afterLargeMerge();
   }
+}
+
+async function afterLargeMerge(): Promise<void> {
+  await systemClock.sleep(SPARE_MS, undefined, { background: true });
+  largeMerges -= 1;
+  if (largeMerges === 0) largeSpare.clear();
 }
 
 interface CallerThread {
@@ -79,6 +99,7 @@ function callerThread(port: MessagePort): CallerThread {
         );
         return bytes as Uint8Array;
       },
+      done: freeMemory,
     }),
     emit: ({ chunks, ordinal, file, summary }) => {
       const facts = { ordinal, file, summary };
@@ -107,8 +128,8 @@ function inOnePiece(chunks: readonly Uint8Array[]): Uint8Array {
 
 /** Returns memory that is sent along with `length` bytes in it: not much more than they need. */
 function roomFor(length: number): Uint8Array {
-  const piece = spare.take(length);
+  const piece = largeSpare.take(length);
   if (piece !== undefined && piece.length <= 2 * length) return piece.subarray(0, length);
-  if (piece !== undefined) spare.give(piece);
+  if (piece !== undefined) largeSpare.give(piece);
   return new Uint8Array(length);
 }

@@ -407,6 +407,7 @@ export class Committer {
         uploads = await this.#fit(waiting, uploads, keeper.view);
         const result = await this.#tryCommit(waiting, uploads, token);
         if (result !== undefined) {
+          for (const { batch } of waiting) batch.done();
           this.#answers.give(waiting, result);
           noteCommit(metrics, { beganMs, batches: waiting.length, uploads, races: race });
           return;

@@ -101,7 +101,8 @@ function clippedTo(position: number, { start, end }: RangeOperation, map: ShardM
 /** Sorts the operations and folds those on the same key into one row; none if a range delete has the last word. */
 function reduceColumns(columns: Columns): ReducedRows {
   const { bytes, keyStarts, keyEnds, ranges } = columns;
-  const order = sortKeySlices(bytes, keyStarts, keyEnds);
+  const ties = new Uint8Array(keyStarts.length);
+  const order = sortKeySlices(bytes, keyStarts, keyEnds, ties);
   const kinds = new Uint8Array(order.length);
   const values = new Map<number, Uint8Array>();
   // In place of a time, each has the number of operations before it.
@@ -113,7 +114,8 @@ function reduceColumns(columns: Columns): ReducedRows {
   for (let start = 0; start < order.length; ) {
     const first = order[start] as number;
     let end = start + 1;
-    while (end < order.length && hasSameKey(columns, first, order[end] as number)) end += 1;
+    while (end < order.length && ties[end] === 1 && hasSameKey(columns, first, order[end] as number))
+      end += 1;
     if (end === start + 1 && ranges.length === 0) {
       order[rows] = first;
       kinds[rows] = columns.kinds[first] as number;

@@ -4,7 +4,8 @@
  *     chunk    [ batch | batch | batch | ...  free ]
  *
  * Invariants:
- * - What was reserved is never given to anybody else. A chunk goes when the last batch in it does.
+ * - What was reserved is given to nobody else until all that was reserved in its chunk is done with. Then the chunk in use begins anew,
+ *   which keeps it in the caches of the processor and out of garbage collection. Any other goes when the last batch in it does.
  */
 
 /** A chunk has room for so many reservations like the one that begins it, … */
@@ -18,6 +19,8 @@ export class BatchMemory {
   /** The chunk of the last reservation. Only what was reserved in it is known to its owner, and the rest is not cleared. */
   bytes: Uint8Array = new Uint8Array(0);
   #end = 0;
+  /** How many reservations in the chunk are not done with. */
+  #reservations = 0;
 
   /** Sets `length` bytes aside and returns where they begin in {@link bytes}. */
   reserve(length: number): number {
@@ -25,7 +28,9 @@ export class BatchMemory {
       const wanted = Math.min(CHUNK_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, RESERVATIONS_PER_CHUNK * length));
       this.bytes = new Uint8Array(Buffer.allocUnsafeSlow(Math.max(wanted, length)).buffer);
       this.#end = 0;
+      this.#reservations = 0;
     }
+    this.#reservations += 1;
     const start = this.#end;
     this.#end += length;
     return start;
@@ -34,5 +39,12 @@ export class BatchMemory {
   /** Takes back what the last reservation, which ends at `to`, did not use from `from` on. */
   release(bytes: Uint8Array, from: number, to: number): void {
     if (bytes === this.bytes && to === this.#end) this.#end = from;
+  }
+
+  /** Hears, at most once, that nobody will look at a reservation in `chunk` again. */
+  done(chunk: Uint8Array): void {
+    if (chunk !== this.bytes) return;
+    this.#reservations -= 1;
+    if (this.#reservations === 0) this.#end = 0;
   }
 }

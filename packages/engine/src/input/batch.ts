@@ -36,6 +36,8 @@ export interface ParsedBatch {
   readonly expectations: readonly Expectation[];
   /** Bytes of keys and values. */
   readonly bytes: number;
+  /** Tells that nobody will look at its keys and values again: other batches may take their place. Need not be called. */
+  done(): void;
 }
 
 /**
@@ -86,6 +88,10 @@ class BatchParser implements ParsedBatch {
 
   get expectations(): readonly Expectation[] {
     return this.#expectations ?? NONE;
+  }
+
+  done(): void {
+    for (const operations of this.families) operations.done(this.#memory);
   }
 
   add(operation: Operation): void {

@@ -51,6 +51,8 @@ export class OperationsBuilder implements FamilyOperations {
   #ranges: RangeOperation[] | undefined;
   #end: number;
   #limit: number;
+  /** Where room was reserved at first, until that is done with. */
+  #chunk: Uint8Array | undefined;
 
   /** Begins without operations; `count` and `bytes` are how many there will be, as far as anybody knows. */
   constructor(family: Family, count: number, bytes: number, memory: BatchMemory) {
@@ -59,6 +61,7 @@ export class OperationsBuilder implements FamilyOperations {
     this.#end = memory.reserve(room);
     this.#limit = this.#end + room;
     this.bytes = memory.bytes;
+    this.#chunk = memory.bytes;
     this.offsets = new Uint32Array(2 * count + 1);
     this.offsets[0] = this.#end;
     this.kinds = new Uint8Array(count);
@@ -94,6 +97,12 @@ export class OperationsBuilder implements FamilyOperations {
   trim(memory: BatchMemory): void {
     memory.release(this.bytes, this.#end, this.#limit);
     this.#limit = this.#end;
+  }
+
+  /** Leaves its bytes to other batches. */
+  done(memory: BatchMemory): void {
+    if (this.#chunk !== undefined) memory.done(this.#chunk);
+    this.#chunk = undefined;
   }
 
   /** Moves to memory of its own. */

@@ -142,6 +142,7 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
     headFileBytes: true,
     bytesPerSecond: true,
     moveBytes: true,
+    baseBytes: true,
     threads: true,
   }),
   family: namesOf<FamilyOptions>({

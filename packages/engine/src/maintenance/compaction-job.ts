@@ -96,11 +96,10 @@ export async function runMerge(
     open: (file) => ({
       read: async (offset, length, until) => {
         await rate.spend(length, until ?? signal);
-        const found = await context.tables.readOnce(file, offset, length, until ?? signal);
-        const { bytes } = found;
+        const { bytes, isNear } = await context.tables.readOnce(file, offset, length, until ?? signal);
         bytesRead += bytes.length;
-        if (found.isNear) bytesNear += bytes.length;
-        return found.isShared ? copyInTurns([bytes], manifest.clock) : bytes;
+        if (isNear) bytesNear += bytes.length;
+        return bytes;
       },
     }),
     givesReads: true,

@@ -41,11 +41,12 @@ export function smallStrategyOf(family: Family, tuning: Tuning): Strategy {
 }
 
 function kvOptions({ record }: Family, tuning: Tuning): Parameters<typeof kvStrategy>[0] {
-  const { deltaRuns, runsMax, historyBucketMs, partBytes, moveBytes } = tuning;
+  const { deltaRuns, runsMax, historyBucketMs, baseBytes, partBytes, moveBytes } = tuning;
   return {
     ...(deltaRuns === undefined ? {} : { deltaRuns }),
     ...(runsMax === undefined ? {} : { deltaRunsMax: runsMax }),
     ...(historyBucketMs === undefined ? {} : { windowMicros: historyBucketMs * 1000 }),
+    ...(baseBytes === undefined ? {} : { baseBytesMin: baseBytes }),
     ...(partBytes === undefined ? {} : { partBytesMax: partBytes }),
     ...(moveBytes === undefined ? {} : { moveBytesMin: moveBytes }),
     versions: record.keepVersions,

@@ -71,6 +71,11 @@ export class StoredFiles {
     this.#context = context;
   }
 
+  /** Whether the object store is done with the bytes of a file once it has it. */
+  get releasesBytes(): boolean {
+    return this.#context.objects.releasesBytes === true;
+  }
+
   /** The counters of the cache on disk, if there is one. */
   get diskStats(): DiskCacheStats | undefined {
     return this.#context.disk?.stats();

@@ -6,16 +6,16 @@
  * - What is damaged is `CLORTHO_CORRUPT` naming the object; what is gone, or too short, is `stored-files.ts`'s to tell.
  */
 
-import { copyBytes } from '@clortho/base';
+import { type Clock, copyBytes } from '@clortho/base';
 import { type BlockCache, blockCache } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
+import { copyInTurns } from '../pace.ts';
+import { OpenFile, TAIL_WEIGHT } from './open-file.ts';
 import type { MergeRead, StoredFile, StoredFiles } from './stored-files.ts';
 
 /** Files up to this part of the budget of open files are kept whole when they were written here. */
 const WHOLE_FRACTION = 1 / 8;
-/** What a byte of a tail takes once it is decoded, roughly. */
-const TAIL_WEIGHT = 4;
 /** Block numbers per file in cache keys. */
 const BLOCKS_PER_FILE = 2 ** 21;
 /** How much a scan reads at once in the end. */
@@ -24,19 +24,11 @@ const READ_AHEAD_BYTES_MAX = 1024 * 1024;
 /** What tables need from the store. */
 export interface TablesContext {
   readonly files: StoredFiles;
+  readonly clock: Clock;
   readonly cacheBytes: number;
   readonly tableBytes: number;
   /** Returns the collectors of a family, for decoding statistics. */
   collectors(family: number): readonly CollectorDefinition[];
-}
-
-/** An open file, with all its bytes if it is kept whole; such a one is decoded when it is first read. */
-interface OpenFile {
-  readonly sst: () => Sst;
-  /** Tells whether {@link sst} was called before. */
-  readonly isRead: () => boolean;
-  readonly whole: Uint8Array | undefined;
-  readonly weight: number;
 }
 
 /** The open files of a store. */
@@ -74,12 +66,12 @@ export class Tables {
 
   /** Tells whether the file was read since it is open: only then any of its blocks are in memory one by one. */
   isRead(file: Pick<FileEntry, 'id'>): boolean {
-    return this.#find(file)?.isRead() === true;
+    return this.#find(file)?.isRead === true;
   }
 
   /** Tells whether all bytes of the file are in memory. */
   isWhole(file: Pick<FileEntry, 'id'>): boolean {
-    return this.#find(file)?.whole !== undefined;
+    return this.#find(file)?.isWhole === true;
   }
 
   /** How many bytes of blocks fit in memory without pushing out others. */
@@ -95,12 +87,18 @@ export class Tables {
     return bytes + TAIL_WEIGHT * file.tailBytes <= bytesMax;
   }
 
-  /** Reads past the block cache, for a merge: from memory where the file is kept whole, being small and written here lately. */
-  async readOnce(file: StoredFile, offset: number, length: number, signal?: AbortSignal): Promise<MergeRead> {
-    const whole = this.#find(file)?.whole;
-    if (whole !== undefined)
-      return { bytes: whole.subarray(offset, offset + length), isNear: true, isShared: true };
-    return this.#context.files.readOnce(file, offset, length, signal);
+  /** Reads past the block cache, for a merge, which owns the bytes: from memory where the file is kept whole, being small and written here lately. */
+  async readOnce(
+    file: StoredFile,
+    offset: number,
+    length: number,
+    signal?: AbortSignal,
+  ): Promise<Omit<MergeRead, 'isShared'>> {
+    const { files, clock } = this.#context;
+    const copy = this.#find(file)?.copy(offset, length, clock);
+    if (copy !== undefined) return { bytes: await copy, isNear: true };
+    const { bytes, isNear, isShared } = await files.readOnce(file, offset, length, signal);
+    return { bytes: isShared ? await copyInTurns([bytes], clock) : bytes, isNear };
   }
 
   /** Removes what is on disk of files that a merge found damaged. */
@@ -110,11 +108,11 @@ export class Tables {
 
   /**
    * Keeps the output of a merge near: on disk, if there is a cache, and a small one in memory. It is not opened. Returns whether
-   * `bytes` is held on to: then it must not change any more.
+   * `bytes` is held on to: then it must not change any more, and may be empty once the file is forgotten.
    */
   keep(file: FileEntry, bytes: Uint8Array): boolean {
     const isOnDisk = this.#context.files.keep(file, bytes);
-    return this.#keepWhole(file, bytes) || isOnDisk;
+    return this.#keepWhole(file, bytes, isOnDisk) || isOnDisk;
   }
 
   /**
@@ -124,20 +122,19 @@ export class Tables {
    */
   async open(file: FileEntry): Promise<Sst> {
     const number = this.#numberOf(file.id);
-    const { sst } = await this.#open.load(number, async () => {
-      return openFile(await Sst.open(this.#sourceOf(file), this.#options(file, number)));
-    });
-    return sst();
+    const load = async (): Promise<OpenFile> =>
+      OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number)));
+    // One that is there is read at once: it could be forgotten while anything is waited for.
+    return (this.#resident(number) ?? (await this.#open.load(number, load))).sst();
   }
 
   /**
    * Takes in a file that was just written, so that it is read from memory: a small one whole, whose blocks are
    * decoded when they are asked for, a large one with all its blocks. All of it goes to disk as well, if there is a cache.
-   * `bytes` must not change afterwards.
+   * `bytes` must not change afterwards, and may be empty once the file is forgotten.
    */
   async adopt(file: FileEntry, bytes: Uint8Array): Promise<void> {
-    this.#context.files.keep(file, bytes);
-    if (this.#keepWhole(file, bytes)) return;
+    if (this.#keepWhole(file, bytes, this.#context.files.keep(file, bytes))) return;
     const { sst, release } = await this.openWritten(file, bytes);
     sst.warm(bytes);
     release();
@@ -160,7 +157,7 @@ export class Tables {
       distrust: () => stored.distrust?.(),
     };
     const sst = await Sst.open(source, this.#options(file, number));
-    this.#open.set(number, openFile(sst));
+    this.#open.set(number, OpenFile.ofTail(sst));
     const release = (): void => {
       written = undefined;
     };
@@ -174,19 +171,21 @@ export class Tables {
       const number = this.#numbers.get(id);
       if (number === undefined) continue;
       this.#numbers.delete(id);
+      this.#resident(number)?.forget();
       this.#open.delete(number);
       this.#blocks.deleteRange(number * BLOCKS_PER_FILE, number * BLOCKS_PER_FILE + blocks);
     }
   }
 
   /** Keeps a small file in memory as it is, to be opened when it is first read. Returns whether it is small. */
-  #keepWhole(file: FileEntry, bytes: Uint8Array): boolean {
+  #keepWhole(file: FileEntry, bytes: Uint8Array, isOnDisk: boolean): boolean {
     if (bytes.length > WHOLE_FRACTION * this.#context.tableBytes) return false;
     const number = this.#numberOf(file.id);
     const options = this.#options(file, number);
+    const isOwn = !isOnDisk && file.content === undefined && this.#context.files.releasesBytes;
     this.#open.set(
       number,
-      wholeFile(bytes, file.tailBytes, () => Sst.openBytes(bytes, options)),
+      OpenFile.ofWhole(bytes, file.tailBytes, isOwn, () => Sst.openBytes(bytes, options)),
     );
     return true;
   }
@@ -194,6 +193,11 @@ export class Tables {
   #find({ id }: Pick<FileEntry, 'id'>): OpenFile | undefined {
     const number = this.#numbers.get(id);
     return number === undefined ? undefined : this.#open.get(number);
+  }
+
+  /** What is not there does not count as a miss. */
+  #resident(number: number): OpenFile | undefined {
+    return this.#open.has(number) ? this.#open.get(number) : undefined;
   }
 
   #numberOf(id: string): number {
@@ -224,21 +228,4 @@ export class Tables {
       distrust: () => files.distrust(file),
     };
   }
-}
-
-function openFile(sst: Sst): OpenFile {
-  return { sst: () => sst, isRead: () => true, whole: undefined, weight: sst.tailWeight };
-}
-
-/** Most files that are written are merged before anybody has looked into them one by one. */
-function wholeFile(whole: Uint8Array, tailBytes: number, open: () => Sst): OpenFile {
-  let sst: Sst | undefined;
-  // A merge hands over memory of which up to a half is not used. What is smaller shares its memory with others.
-  const held = Math.min(whole.buffer.byteLength, 2 * whole.length);
-  return {
-    sst: () => (sst ??= open()),
-    isRead: () => sst !== undefined,
-    whole,
-    weight: held + TAIL_WEIGHT * tailBytes,
-  };
 }

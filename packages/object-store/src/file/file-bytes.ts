@@ -27,6 +27,7 @@ const flush = promisify(fsync);
 /** Writes `bytes` to an empty file and closes it; on disk when it resolves. */
 export async function writeDurably(descriptor: number, bytes: Uint8Array): Promise<void> {
   const isSmall = bytes.length <= INLINE_BYTES_MAX;
+  let isFlushed = false;
   try {
     for (let written = 0; written < bytes.length; ) {
       written += isSmall
@@ -34,8 +35,9 @@ export async function writeDurably(descriptor: number, bytes: Uint8Array): Promi
         : await writePart(descriptor, bytes, written);
     }
     await flush(descriptor);
+    isFlushed = true;
   } finally {
-    if (isSmall) closeSync(descriptor);
+    if (isSmall || isFlushed) closeSync(descriptor);
     else await closeFile(descriptor);
   }
 }

@@ -37,6 +37,8 @@ const MEMORY_BYTES_KEPT = 96 * 1024 * 1024;
 const SPARE_MAX = 3;
 /** Instances whose work is over, for that to come. */
 const spare: Assembly[] = [];
+/** Each memory reserves gigabytes of addresses, which may be limited; V8 collects all garbage before it says so. */
+let areAddressesLeft = true;
 
 /** See the module. */
 export class BlockWorkshop {
@@ -52,9 +54,9 @@ export class BlockWorkshop {
     this.functions = assembly.functions;
   }
 
-  /** Returns one that nobody else uses; `undefined` on a runtime without WebAssembly. */
+  /** Returns one that nobody else uses; `undefined` on a runtime without WebAssembly, or without room for its memory. */
   static take(): BlockWorkshop | undefined {
-    const assembly = spare.pop() ?? newAssembly(MEMORY_BYTES);
+    const assembly = spare.pop() ?? another();
     return assembly && new BlockWorkshop(assembly);
   }
 
@@ -94,5 +96,15 @@ export class BlockWorkshop {
   release(): void {
     const isKept = spare.length < SPARE_MAX && this.#assembly.memory.buffer.byteLength <= MEMORY_BYTES_KEPT;
     if (isKept) spare.push(this.#assembly);
+  }
+}
+
+function another(): Assembly | undefined {
+  try {
+    return areAddressesLeft ? newAssembly(MEMORY_BYTES) : undefined;
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    areAddressesLeft = false; // Rows go one by one where no instance is spare.
+    return undefined;
   }
 }

@@ -92,6 +92,11 @@ export class BlockReader {
     return readExactly(this.#source, start, stop - start, this.#name, signal);
   }
 
+  /** Tells the source that nobody looks at what {@link read} returned any more. */
+  done(bytes: Uint8Array): void {
+    this.#source?.done?.(bytes);
+  }
+
   /** Returns a stretch that somebody holds and that has a block. */
   sharedStretch(ordinal: number): Stretch | undefined {
     for (const stretch of this.#held.keys())

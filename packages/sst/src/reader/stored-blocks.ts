@@ -6,7 +6,7 @@
  * Invariants:
  * - A block that is shown passed its checksum.
  */
-import { type ClorthoError, throwIfAborted } from '@clortho/base';
+import { type ClorthoError, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
 import type { BlockIndex } from '../block-index/block-index.ts';
 import { integerAt } from '../column/integers.ts';
 import { keyStartAt } from '../column/keys.ts';
@@ -32,7 +32,7 @@ interface Stretch {
   readonly bytes: Promise<Uint8Array>;
 }
 
-/** Shows one block after the other. Fields are those of the block that was shown last. */
+/** Shows one block after the other. Fields are those of the block that was shown last, until the next is asked for. */
 export class StoredBlocks {
   /** What the codec made of the block, a view. */
   payload: Uint8Array = new Uint8Array(0);
@@ -56,7 +56,7 @@ export class StoredBlocks {
   /** The blocks at hand, `[#first, #end)`. */
   #first = 0;
   #end = 0;
-  #bytes: Uint8Array = new Uint8Array(0);
+  #bytes: Uint8Array = EMPTY_BYTES;
   #next: Stretch | undefined;
 
   /** Made by {@link Sst.storedBlocks}. */
@@ -80,8 +80,11 @@ export class StoredBlocks {
    */
   next(): Step {
     const ordinal = this.#ordinal + 1;
-    if (ordinal >= this.#endBlock) return END;
-    if (ordinal >= this.#end) return BLOCKED;
+    if (ordinal >= Math.min(this.#end, this.#endBlock)) {
+      if (this.#bytes.length > 0) this.#blocks.done(this.#bytes);
+      this.#bytes = EMPTY_BYTES;
+      return ordinal >= this.#endBlock ? END : BLOCKED;
+    }
     this.#ordinal = ordinal;
     const partition = this.#index.partitionOf(ordinal);
     const entry = ordinal - partition.firstBlock;

@@ -45,19 +45,28 @@ export function sortKeys(keys: readonly Uint8Array[]): Uint32Array {
 
 /**
  * Returns the places of the keys `bytes[starts[i], ends[i])` in ascending order. `starts` and `ends` have as many elements as
- * there are keys; all of it is borrowed for the call.
+ * there are keys; all of it is borrowed for the call. In `ties`, as long, those positions of the result are set to 1 whose key may be that of the
+ * position before: the others need not be compared.
  */
-export function sortKeySlices(bytes: Uint8Array, starts: Uint32Array, ends: Uint32Array): Uint32Array {
+export function sortKeySlices(
+  bytes: Uint8Array,
+  starts: Uint32Array,
+  ends: Uint32Array,
+  ties?: Uint8Array,
+): Uint32Array {
   const keys: KeySlices = { bytes, starts, ends };
   const order = new Uint32Array(starts.length);
   for (let place = 0; place < order.length; place += 1) order[place] = place;
-  if (order.length < RADIX_KEYS_MIN) return sortByComparing(order, keys);
+  if (order.length < RADIX_KEYS_MIN) {
+    ties?.fill(1, 1);
+    return sortByComparing(order, keys);
+  }
   const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const shared = sharedLength(keys, words);
   const high = windowsAt(keys, words, shared);
   const low = windowsAt(keys, words, shared + WINDOW_BYTES);
   const sorted = sortByWindows(order, [low, high]);
-  sortTies(sorted, keys, high, low, shared + 2 * WINDOW_BYTES);
+  sortTies(sorted, keys, high, low, shared + 2 * WINDOW_BYTES, ties);
   return sorted;
 }
 
@@ -158,6 +167,7 @@ function sortTies(
   high: Int32Array,
   low: Int32Array,
   known: number,
+  ties: Uint8Array | undefined,
 ): void {
   const { starts, ends } = keys;
   for (let start = 0; start < order.length; ) {
@@ -168,6 +178,7 @@ function sortTies(
     for (; end < order.length; end += 1) {
       const place = order[end] as number;
       if (high[place] !== high[first] || low[place] !== low[first]) break;
+      if (ties !== undefined) ties[end] = 1;
       if ((ends[place] as number) - (starts[place] as number) !== length) equal = false;
     }
     if (end > start + 1 && !equal) sortByComparing(order.subarray(start, end), keys);

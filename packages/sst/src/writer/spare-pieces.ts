@@ -7,6 +7,7 @@
  * Invariants:
  * - What was given belongs to nobody else: whoever still has a view of it has an empty one.
  */
+import { freeMemory } from '@clortho/base';
 
 const PIECES_MAX = 3;
 
@@ -30,6 +31,11 @@ export class SparePieces {
     if (!(buffer instanceof ArrayBuffer) || buffer.byteLength === 0) return;
     this.#pieces.push(new Uint8Array(structuredClone(buffer, { transfer: [buffer] })));
     this.#pieces.sort((left, right) => right.length - left.length);
-    this.#pieces.length = Math.min(this.#pieces.length, PIECES_MAX);
+    for (const piece of this.#pieces.splice(PIECES_MAX)) freeMemory(piece);
+  }
+
+  /** Frees all pieces. */
+  clear(): void {
+    for (const piece of this.#pieces.splice(0)) freeMemory(piece);
   }
 }

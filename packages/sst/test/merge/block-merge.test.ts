@@ -145,6 +145,7 @@ it('values that claim to come to 2^32 bytes are refused, not taken from the memo
     rawBytes: payload.length,
     rows,
     deletes: 0,
+    merges: 0,
     rowBytes: 1,
     firstKey: key,
     lastKey: key,

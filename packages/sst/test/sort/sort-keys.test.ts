@@ -1,7 +1,7 @@
-import { compareBytes } from '@clortho/base';
+import { compareBytes, seededRandom } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sortKeys } from '../../src/sort/sort-keys.ts';
+import { sortKeySlices, sortKeys } from '../../src/sort/sort-keys.ts';
 
 const keyArbitrary = fc.oneof(
   fc.array(fc.constantFrom(0, 1, 255), { maxLength: 12 }).map((bytes) => Uint8Array.from(bytes)),
@@ -26,6 +26,35 @@ describe('sorting keys', () => {
         },
       ),
       { numRuns: 400 },
+    );
+  });
+
+  it('of thousands does so whichever bits differ, and tells of all equal neighbours', () => {
+    const masks = fc.array(fc.constantFrom(0, 0, 1, 15, 128, 255), {
+      minLength: 1,
+      maxLength: 14,
+      size: 'max',
+    });
+    fc.assert(
+      fc.property(masks, fc.constantFrom(10, 500, 3000), fc.nat(), (bits, count, seed) => {
+        const random = seededRandom(seed);
+        const bytes = Uint8Array.from(
+          { length: count * bits.length },
+          (_, at) => random.uint32() & (bits[at % bits.length] as number),
+        );
+        const starts = Uint32Array.from({ length: count }, (_, place) => place * bits.length);
+        const ends = starts.map((start) => start + bits.length);
+        const compare = (left: number, right: number): number =>
+          compareBytes(bytes.subarray(starts[left], ends[left]), bytes.subarray(starts[right], ends[right]));
+        const ties = new Uint8Array(count);
+        const order = [...sortKeySlices(bytes, starts, ends, ties)];
+        expect(order).toEqual([...starts.keys()].sort(compare));
+        expect(
+          order.filter(
+            (place, at) => at > 0 && ties[at] === 0 && compare(order[at - 1] as number, place) === 0,
+          ),
+        ).toEqual([]);
+      }),
     );
   });
 

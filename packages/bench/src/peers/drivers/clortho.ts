@@ -1,17 +1,11 @@
 /** Clortho in a folder, through the public names of the engine, with its defaults. A write is always durable. */
-import { NOT_RESIDENT, open, type Store } from '@clortho/engine';
+import { NOT_RESIDENT, type OpenOptions, open, type Store } from '@clortho/engine';
 import { CACHE_BYTES, type Driver, type Opening } from '../driver.ts';
 
-/** Opens it. */
-export async function openClortho({ folder, keepMs }: Opening): Promise<Driver> {
+/** Opens it; kernels change some of its options. */
+export async function openClortho({ folder, keepMs }: Opening, changed: OpenOptions = {}): Promise<Driver> {
   const families = { default: { retention: { keepMs } } };
-  return driverOf(await open(`file:${folder}`, { cacheBytes: CACHE_BYTES, families }));
-}
-
-/** Opens one that merges nothing, so that runs pile up: what commits alone cost. */
-export async function openUnmerged({ folder, keepMs }: Opening): Promise<Driver> {
-  const families = { default: { retention: { keepMs } } };
-  return driverOf(await open(`file:${folder}`, { cacheBytes: CACHE_BYTES, families, compaction: 'manual' }));
+  return driverOf(await open(`file:${folder}`, { cacheBytes: CACHE_BYTES, families, ...changed }));
 }
 
 /** Drives an open store, wherever it is. */

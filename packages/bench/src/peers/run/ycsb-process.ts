@@ -28,13 +28,16 @@ await beSubject(async (given) => {
   await driver.scan((key, value) => checkRow(key.length, value.length));
   await comeToRest();
   const records = new Records(driver, entries);
-  const runs = new Map<string, (seconds: number) => Promise<number>>();
+  // One at a time: what was drawn for it counts as memory of the process.
+  let last: { readonly workload: string; readonly run: ReturnType<typeof prepare> } | undefined;
   return {
     async round(request) {
       const workload = request as string;
-      const run = runs.get(workload) ?? prepare(records, workload, seed);
-      if (!runs.has(workload)) await run(WARM_UP_SHARE * seconds);
-      runs.set(workload, run);
+      if (last?.workload !== workload) {
+        last = { workload, run: prepare(records, workload, seed) };
+        await last.run(WARM_UP_SHARE * seconds);
+      }
+      const { run } = last;
       return measured(() => run(seconds));
     },
     end: () => driver.close(),

@@ -1,0 +1,80 @@
+/**
+ * A file that is open: its tail, or all its bytes where it is small and was written here.
+ *
+ * Invariants:
+ * - The memory of a whole file is freed only if nobody can have a view of it: it is the file's alone, was never read, and is not being copied.
+ */
+import { type Clock, freeMemory } from '@clortho/base';
+import type { Sst } from '@clortho/sst';
+import { copyInTurns } from '../pace.ts';
+
+/** What a byte of a tail takes once it is decoded, roughly. */
+export const TAIL_WEIGHT = 4;
+/** Less is not worth freeing. */
+const FREED_BYTES_MIN = 32 * 1024;
+
+/** See the module. */
+export class OpenFile {
+  readonly weight: number;
+  readonly #open: () => Sst;
+  readonly #whole: Uint8Array | undefined;
+  #sst: Sst | undefined;
+  #isOwn = false;
+  #copies = 0;
+
+  private constructor(open: () => Sst, whole: Uint8Array | undefined, weight: number) {
+    this.#open = open;
+    this.#whole = whole;
+    this.weight = weight;
+  }
+
+  /** Returns a file whose tail was read. */
+  static ofTail(sst: Sst): OpenFile {
+    const file = new OpenFile(() => sst, undefined, sst.tailWeight);
+    file.#sst = sst;
+    return file;
+  }
+
+  /**
+   * Returns a file that is decoded when it is first read: most are merged before anybody has looked into them. `isOwn` tells that
+   * nobody else looks at the memory behind `whole` any more.
+   */
+  static ofWhole(whole: Uint8Array, tailBytes: number, isOwn: boolean, open: () => Sst): OpenFile {
+    // A merge hands over memory of which up to a half is not used. What is smaller shares its memory with others.
+    const held = Math.min(whole.buffer.byteLength, 2 * whole.length);
+    const file = new OpenFile(open, whole, held + TAIL_WEIGHT * tailBytes);
+    file.#isOwn = isOwn && whole.length >= FREED_BYTES_MIN;
+    return file;
+  }
+
+  /** Whether {@link sst} was asked for. */
+  get isRead(): boolean {
+    return this.#sst !== undefined;
+  }
+
+  /** Whether all its bytes are here. */
+  get isWhole(): boolean {
+    return this.#whole !== undefined;
+  }
+
+  /** Returns the reader. */
+  sst(): Sst {
+    this.#sst ??= this.#open();
+    return this.#sst;
+  }
+
+  /** Returns a copy of a range, if all bytes are here. */
+  copy(offset: number, length: number, clock: Clock): Promise<Uint8Array> | undefined {
+    if (this.#whole === undefined) return undefined;
+    this.#copies += 1;
+    return copyInTurns([this.#whole.subarray(offset, offset + length)], clock).finally(() => {
+      this.#copies -= 1;
+    });
+  }
+
+  /** Hears that nobody will find it any more. */
+  forget(): void {
+    if (this.#whole !== undefined && this.#isOwn && !this.isRead && this.#copies === 0)
+      freeMemory(this.#whole);
+  }
+}

@@ -1,0 +1,87 @@
+/** Memory that is used again, or freed, was nobody's any more. */
+import { compareBytes, encodeUtf8, systemClock } from '@clortho/base';
+import { encodeBatch, PUT, Sst } from '@clortho/sst';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { open } from '../src/index.ts';
+import { BatchMemory } from '../src/input/batch-memory.ts';
+import { OpenFile } from '../src/view/open-file.ts';
+import { noise } from './support/noise.ts';
+
+describe('the memory of batches', () => {
+  it('is never given to two at a time', () => {
+    const step = fc.record({
+      length: fc.constantFrom(1, 100, 30_000),
+      done: fc.array(fc.nat(2), { maxLength: 3 }),
+    });
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
+        const memory = new BatchMemory();
+        const held: { chunk: Uint8Array; start: number; end: number }[] = [];
+        for (const { length, done } of steps) {
+          const start = memory.reserve(length);
+          const [chunk, end] = [memory.bytes, start + length];
+          expect(held.some((one) => one.chunk === chunk && one.start < end && start < one.end)).toBe(false);
+          held.push({ chunk, start, end });
+          for (const place of done) for (const one of held.splice(place, 1)) memory.done(one.chunk);
+        }
+      }),
+    );
+  });
+
+  it('begins anew when all are done', () => {
+    const memory = new BatchMemory();
+    memory.reserve(10);
+    memory.done(memory.bytes);
+    expect(memory.reserve(10)).toBe(0);
+  });
+});
+
+describe('a whole file that is forgotten', () => {
+  it.each([
+    ['is freed', true, () => undefined, true],
+    ['stays if others have its bytes', false, () => undefined, false],
+    ['stays if it was read', true, (file: OpenFile) => file.sst(), false],
+    ['stays while it is copied', true, (file: OpenFile) => file.copy(0, 100, systemClock), false],
+  ])('%s', async (_, isOwn, use, isFreed) => {
+    const { bytes, summary } = encodeBatch([
+      { key: encodeUtf8('a'), timestamp: 1, kind: PUT, value: noise(1, 50_000) },
+    ]);
+    const file = OpenFile.ofWhole(bytes, summary.tailBytes, isOwn, () => Sst.openBytes(bytes));
+    const used = use(file);
+    file.forget();
+    await used;
+    expect(bytes.length === 0).toBe(isFreed);
+  });
+});
+
+it('large batches of several writers are all there after merges of every size, also for a snapshot from before', async () => {
+  const [writers, batches, rows, valueBytes] = [3, 20, 100, 3000];
+  const store = await open('memory:', { shards: ['8'] });
+  const write = (batch: number): Promise<unknown> =>
+    store.write(
+      Array.from({ length: rows }, (_, row) => {
+        const number = row * 1000 + batch;
+        return { type: 'put', key: String(number), value: noise(number, valueBytes) };
+      }),
+    );
+  await write(999);
+  const snapshot = await store.snapshot();
+  await Promise.all(
+    Array.from({ length: writers }, async (_, writer) => {
+      for (let batch = 0; batch < batches; batch += 1) await write(writer * batches + batch);
+    }),
+  );
+  await store.compact();
+  for (const [reader, count] of [
+    [snapshot, rows],
+    [store, (writers * batches + 1) * rows],
+  ] as const) {
+    let right = 0;
+    for await (const { key, value } of reader.scan())
+      if (compareBytes(value, noise(Number(Buffer.from(key).toString()), valueBytes)) === 0) right += 1;
+    expect(right).toBe(count);
+  }
+  expect((await store.stats()).compaction.failures).toBe(0);
+  await store.close();
+});
