@@ -48,12 +48,11 @@ export async function mergeInWorker({ job, port }: WorkerTask): Promise<WorkerOu
     return { error: encodeError(error) };
   } finally {
     port.close();
-    if (isLarge) void afterLargeMerge();
+    if (isLarge) systemClock.sleep(SPARE_MS, undefined, { background: true }).then(endLarge, endLarge);
   }
 }
 
-async function afterLargeMerge(): Promise<void> {
-  await systemClock.sleep(SPARE_MS, undefined, { background: true });
+function endLarge(): void {
   largeMerges -= 1;
   if (largeMerges === 0) largeSpare.clear();
 }
