@@ -150,5 +150,5 @@ export class MergeThreads {
 
 async function load(): Promise<{ readonly Pool: typeof Piscina; readonly filename: string }> {
   const { Piscina: Pool } = await import('piscina');
-  return { Pool, filename: new URL('./merge-worker.js', import.meta.url).href };
+  return { Pool, filename: new URL('./merge-worker-entry.cjs', import.meta.url).href };
 }

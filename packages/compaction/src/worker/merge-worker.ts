@@ -1,7 +1,7 @@
 /**
  * The worker's side: executes one merge, with all input and output through the caller's thread.
  *
- * Loaded by the pool from the built package, by its file and the name of its function.
+ * Loaded by the pool from the built package, through `merge-worker-entry.cts`.
  */
 import type { MessagePort } from 'node:worker_threads';
 import { abortedError, freeMemory, systemClock, throwIfAborted } from '@clortho/base';

@@ -1,0 +1,33 @@
+/** In a process of its own, on the built package: what goes wrong here ends it. */
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, it } from 'vitest';
+
+const SCRIPT = `(async () => {
+  const { MergeThreads } = await import('${new URL('../../dist/worker/merge-threads.js', import.meta.url).href}');
+  const endAfter = async (wait) => {
+    const threads = await MergeThreads.start(1, 1, 512, () => undefined);
+    const began = performance.now();
+    await wait(threads.run({ job: { plan: { inputs: [] } }, port: new MessageChannel().port1 }));
+    const ms = performance.now() - began;
+    await threads.end();
+    return ms;
+  };
+  const loadedMs = await endAfter((task) => task);
+  for (let share = 0.6; share < 1; share += 0.04)
+    await endAfter((task) => Promise.race([task, new Promise((resolve) => setTimeout(resolve, share * loadedMs))]));
+  console.log('alive');
+})()`;
+
+it('a thread that is ended while it loads does not take the process along', {
+  timeout: 180_000,
+}, async () => {
+  // The moment is hit by chance only; that an ES module is required shows every time.
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, [
+    '--trace-require-module=all',
+    '-e',
+    SCRIPT,
+  ]);
+  expect(stderr).not.toMatch(/require\(\)/);
+  expect(stdout).toBe('alive\n');
+});
