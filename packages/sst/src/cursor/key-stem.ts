@@ -18,8 +18,6 @@ const SLACK_BYTES = 3;
 export class KeyStem {
   /** How many bytes the stem has. */
   length = 0;
-  /** Counts the stems that there were: numbers of different ones have nothing to do with each other. */
-  version = 0;
   /** The stem is the beginning of a key that was added. */
   #bytes: Uint8Array = EMPTY_BYTES;
   #start = 0;
@@ -29,7 +27,6 @@ export class KeyStem {
   /** Forgets all keys; {@link add} those that the next stem is made of. */
   clear(): void {
     this.length = 0;
-    this.version += 1;
     this.#shared = -1;
   }
 
