@@ -16,20 +16,37 @@ import { isBelowUpper } from './file-bounds.ts';
 /** So many lanes are read side by side as they are: to join them would cost a short scan more than it saves. */
 const SIDE_BY_SIDE_MAX = 16;
 
+const oneLane = new WeakMap<readonly FileEntry[], boolean>();
+
 /** At least one file. */
 export type Lane = [FileEntry, ...FileEntry[]];
 
 /** Returns files, in the order that their tier has them in, as few lanes. */
 export function lanesOf(files: readonly FileEntry[]): Lane[] {
   const lanes: Lane[] = emptyArray();
-  let first = 0;
-  for (let next = 1; next <= files.length; next += 1) {
-    const file = files[next];
-    if (file !== undefined && !isBelowUpper(files[next - 1] as FileEntry, file.lower)) continue;
-    lanes.push(files.slice(first, next) as Lane);
-    first = next;
+  for (let first = 0, end = 0; first < files.length; first = end) {
+    end = laneEnd(files, first);
+    lanes.push(files.slice(first, end) as Lane);
   }
   return lanes.length > SIDE_BY_SIDE_MAX ? joinedLanes(lanes) : lanes;
+}
+
+/** Tells whether the files of a tier are one lane; then so are any of them. Looks at them once: `tier` must not change. */
+export function isOneLane(tier: readonly FileEntry[]): boolean {
+  let isOne = oneLane.get(tier);
+  if (isOne === undefined) {
+    isOne = laneEnd(tier, 0) >= tier.length;
+    oneLane.set(tier, isOne);
+  }
+  return isOne;
+}
+
+/** Returns where the lane ends that begins with the file at `first`. */
+function laneEnd(files: readonly FileEntry[], first: number): number {
+  let end = first + 1;
+  while (end < files.length && !isBelowUpper(files[end - 1] as FileEntry, (files[end] as FileEntry).lower))
+    end += 1;
+  return end;
 }
 
 /** Puts every lane behind the one that ended first, if that ended before it begins: as many remain as overlap in one place. */

@@ -7,6 +7,7 @@
  *
  * Invariants:
  * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to.
+ * - A scan of the newest state without a predicate does not go through the files of Current: most short ones have a limit and no end.
  * - Nothing is loaded here: a file that is not open is opened by the first load of its cursor, at the same time as the others'.
  * - With a predicate, base files and blocks that cannot match are skipped freely: nothing lies beneath them. Delta
  *   files are skipped as well, unless they hold merge operands; they are listed in `hidden`, because a row found
@@ -20,7 +21,7 @@ import type { BlockCursor, CollectorDefinition, MayMatch, SstCursor, Statistics 
 import type { PruneReport } from '../api.ts';
 import type { Tables } from '../view/tables.ts';
 import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
-import { type Lane, lanesOf } from './lanes.ts';
+import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
 import { isSuperseded, type ReadTime } from './read-time.ts';
@@ -44,7 +45,8 @@ export class ShardCursor {
   ) {
     const wanted = (file: FileEntry): boolean => isWanted(file, interval, time);
     let delta: readonly FileEntry[] = files.delta.filter((file) => file.rows > 0 && wanted(file));
-    let current: readonly FileEntry[] = currentWithin(files.current, interval).filter(wanted);
+    let current = currentWithin(files.current, interval);
+    if (!time.latest) current = current.filter(wanted);
     let history = time.latest ? NO_FILES : files.history.filter(wanted);
     let hidden = NO_FILES;
     if (mayMatch !== undefined) {
@@ -68,7 +70,10 @@ export class ShardCursor {
     this.hidden = hidden;
     this.#report = report;
     this.#mayMatch = mayMatch;
-    for (const tier of [delta, current, history]) for (const lane of lanesOf(tier)) this.#add(tables, lane);
+    for (const lane of lanesOf(delta)) this.#add(tables, lane);
+    if (current.length > 0 && isOneLane(files.current)) this.#add(tables, current as Readonly<Lane>);
+    else for (const lane of lanesOf(current)) this.#add(tables, lane);
+    for (const lane of lanesOf(history)) this.#add(tables, lane);
   }
 
   /** What is to be merged. */
@@ -87,7 +92,7 @@ export class ShardCursor {
     }
   }
 
-  #add(tables: Tables, lane: Lane): void {
+  #add(tables: Tables, lane: Readonly<Lane>): void {
     // A file that is open needs nobody to open it.
     const sst = lane.length === 1 ? tables.get(lane[0]) : undefined;
     this.#inputs.push(

@@ -3,7 +3,7 @@ import { compareBytes } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { lanesOf } from '../../src/read/lanes.ts';
+import { isOneLane, lanesOf } from '../../src/read/lanes.ts';
 
 /** Of a file, lanes look at the bounds only. */
 const fileOf = (lower: number, upper: number | undefined): FileEntry =>
@@ -37,5 +37,18 @@ it('every file is in one lane, above those before it; of files in key order, man
       if (isSorted) expect(lanes.length).toBeLessThanOrEqual(Math.max(16, depthOf(files) + 1));
     }),
     { numRuns: 300 },
+  );
+});
+
+it('files in key order are one lane if no key is within the bounds of two', () => {
+  const file = fc
+    .tuple(fc.nat(30), fc.integer({ min: 1, max: 6 }))
+    .map(([lower, keys]) => fileOf(lower, lower + keys));
+  fc.assert(
+    fc.property(fc.array(file, { maxLength: 6 }), (files) => {
+      files.sort((left, right) => compareBytes(left.lower, right.lower));
+      const isOne = depthOf(files) <= 1;
+      expect([isOneLane(files), isOneLane(files)]).toEqual([isOne, isOne]);
+    }),
   );
 });
