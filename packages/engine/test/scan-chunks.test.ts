@@ -163,6 +163,53 @@ describe('rows and chunks', () => {
     await store.close();
   });
 
+  it('stay as they are while the rows of other scans are written to', async () => {
+    const [store] = stores as [Store];
+    const ranges = Array.from({ length: KEYS }, (_, from) => ({ gte: keyOf(from), limit: from % 20 }));
+    const kept: ScanRow[] = [];
+    const expected: ScanRow[] = [];
+    for (const range of ranges) {
+      kept.push(...(await collect(store.scan(range))));
+      for await (const { key, value } of store.scan(range)) {
+        key.fill(0);
+        value.fill(0);
+      }
+      expected.push(...(await collectChunks(store, range)));
+    }
+    expect(shown(kept)).toEqual(shown(expected));
+  });
+
+  it.each([
+    ['few', { limit: 2 }],
+    ['many', { limit: 1000 }],
+    ['pruned', { limit: 2, prune: { mayMatch: () => true, where: () => true } }],
+  ])('go to another thread as a chunk, and no row takes others along: %s', async (_, options) => {
+    const store = await open('memory:', { ...quiet, ...(await compacted(1000)) });
+    await collect(store.scan());
+    const rows = await collect(store.scan(options));
+    const before = shown(rows);
+    const handOver = async ({ buffer }: Uint8Array): Promise<unknown> =>
+      structuredClone(buffer, { transfer: [buffer as ArrayBuffer] });
+    // Refused, or copied by Node 20.
+    await handOver((rows[0] as ScanRow).value).catch(() => undefined);
+    for await (const { valueBytes } of store.scan(options).chunks()) {
+      await handOver(valueBytes);
+      expect(valueBytes).toHaveLength(0);
+    }
+    expect(shown(rows)).toEqual(before);
+    await store.close();
+  });
+
+  it('that match do not keep those alive that do not', async () => {
+    const store = await open('memory:', { ...quiet, ...(await compacted(100)) });
+    const prune = { mayMatch: () => true, where: ({ key }: ScanRow) => text(key) === keyOf(50) };
+    const kept = new Set<ArrayBuffer>();
+    for (let scan = 0; scan < 100; scan += 1)
+      for await (const { value } of store.scan({ prune })) kept.add(value.buffer);
+    expect(kept.size).toBeLessThanOrEqual(2);
+    await store.close();
+  });
+
   it('are read once, by rows or by chunks', async () => {
     const [store] = stores as [Store];
     const scan = store.scan();

@@ -8,14 +8,13 @@
 import { emptyArray, writeBytes } from '@clortho/base';
 import type { Resolved, VersionGroup } from '@clortho/compaction';
 import { Block, type ChosenRows } from '@clortho/sst';
-import { ScanChunk, type ScanColumns } from './scan-chunk.ts';
+import type { ScanRow } from '../api.ts';
+import { ScanChunk, type ScanUnit } from './scan-chunk.ts';
+
+type KeySlice = Pick<VersionGroup, 'keyBytes' | 'keyStart' | 'keyEnd'>;
 
 /** A row that was resolved from the versions of its key. */
-interface ResolvedRow extends Resolved {
-  readonly keyBytes: Uint8Array;
-  readonly keyStart: number;
-  readonly keyEnd: number;
-}
+type ResolvedRow = KeySlice & Resolved;
 
 /** See the module. Ready for the next chunk after each {@link ChunkBuilder.take}. */
 export class ChunkBuilder {
@@ -24,9 +23,11 @@ export class ChunkBuilder {
   /** The bytes of their keys and values. */
   bytes = 0;
   /** Of each piece, the block of its rows `[from, to)`, or the one row that it is. */
-  readonly #pieces: (Block | ResolvedRow)[] = emptyArray();
+  readonly #pieces: (Block | ResolvedRow | undefined)[] = emptyArray();
   readonly #froms: number[] = emptyArray();
   readonly #tos: number[] = emptyArray();
+  /** How many pieces there are; the arrays may be longer. */
+  #count = 0;
   #keyBytes = 0;
 
   /** Adds rows `[from, to)` of a block, of which there is at least one. */
@@ -35,7 +36,7 @@ export class ChunkBuilder {
     this.rows += to - from;
     this.bytes += keys + block.valueStartAt(to) - block.valueStartAt(from);
     this.#keyBytes += keys;
-    const last = this.#pieces.length - 1;
+    const last = this.#count - 1;
     if (last >= 0 && this.#pieces[last] === block && this.#tos[last] === from) this.#tos[last] = to;
     else this.#add(block, from, to);
   }
@@ -49,7 +50,7 @@ export class ChunkBuilder {
   }
 
   /** Adds what the versions of a key came to. */
-  addResolved({ keyBytes, keyStart, keyEnd }: VersionGroup, resolved: Resolved): void {
+  addResolved({ keyBytes, keyStart, keyEnd }: KeySlice, resolved: Resolved): void {
     const { timestamp, valueBytes, valueStart, valueEnd, owned } = resolved;
     this.#add({ keyBytes, keyStart, keyEnd, timestamp, valueBytes, valueStart, valueEnd, owned }, 0, 1);
     this.rows += 1;
@@ -57,51 +58,45 @@ export class ChunkBuilder {
     this.#keyBytes += keyEnd - keyStart;
   }
 
-  /** Returns the rows as a chunk and lets go of them; `undefined` if there are none. */
-  take(): ScanChunk | undefined {
+  /** Adds a row that was handed out before. */
+  addRow({ key, value, timestamp }: ScanRow): void {
+    this.addResolved(
+      { keyBytes: key, keyStart: 0, keyEnd: key.length },
+      { timestamp, valueBytes: value, valueStart: 0, valueEnd: value.length, owned: false },
+    );
+  }
+
+  /** Returns the rows as a chunk to be read by `unit`, and lets go of them; `undefined` if there are none. */
+  take(unit: ScanUnit): ScanChunk | undefined {
     if (this.rows === 0) return undefined;
-    const columns = newColumns(this.rows, this.#keyBytes, this.bytes);
-    let row = 0;
-    for (const [index, piece] of this.#pieces.entries()) {
-      if (piece instanceof Block)
-        copyRows(columns, row, piece, this.#froms[index] as number, this.#tos[index] as number);
-      else copyResolved(columns, row, piece);
-      row += (this.#tos[index] as number) - (this.#froms[index] as number);
+    const chunk = new ScanChunk(this.rows, this.#keyBytes, this.bytes - this.#keyBytes, unit);
+    for (let index = 0, row = 0; index < this.#count; index += 1) {
+      const piece = this.#pieces[index];
+      const from = this.#froms[index] as number;
+      const to = this.#tos[index] as number;
+      if (piece instanceof Block) copyRows(chunk, row, piece, from, to);
+      else copyResolved(chunk, row, piece as ResolvedRow);
+      row += to - from;
+      this.#pieces[index] = undefined;
     }
-    this.#pieces.length = 0;
-    this.#froms.length = 0;
-    this.#tos.length = 0;
+    this.#count = 0;
     this.rows = 0;
     this.bytes = 0;
     this.#keyBytes = 0;
-    return new ScanChunk(columns);
+    return chunk;
   }
 
   #add(piece: Block | ResolvedRow, from: number, to: number): void {
-    this.#pieces.push(piece);
-    this.#froms.push(from);
-    this.#tos.push(to);
+    const index = this.#count++;
+    this.#pieces[index] = piece;
+    this.#froms[index] = from;
+    this.#tos[index] = to;
   }
 }
 
-/** Returns empty columns in one piece of memory: five would take longer to come by than a few rows to copy. */
-function newColumns(rows: number, keyBytes: number, bytes: number): ScanColumns {
-  const startBytes = (rows + 1) * Uint32Array.BYTES_PER_ELEMENT;
-  const starts = rows * Float64Array.BYTES_PER_ELEMENT;
-  const keys = starts + 2 * startBytes;
-  const memory = new ArrayBuffer(keys + bytes);
-  return {
-    timestamps: new Float64Array(memory, 0, rows),
-    keyStarts: new Uint32Array(memory, starts, rows + 1),
-    valueStarts: new Uint32Array(memory, starts + startBytes, rows + 1),
-    keyBytes: new Uint8Array(memory, keys, keyBytes),
-    valueBytes: new Uint8Array(memory, keys + keyBytes, bytes - keyBytes),
-  };
-}
-
 /** Copies rows `[from, to)` of a block to where row `row` and those after it start, and notes where they end. */
-function copyRows(columns: ScanColumns, row: number, block: Block, from: number, to: number): void {
-  const { keyStarts, valueStarts, timestamps } = columns;
+function copyRows(chunk: ScanChunk, row: number, block: Block, from: number, to: number): void {
+  const { keyStarts, valueStarts, timestamps } = chunk;
   const keyStart = block.keyStartAt(from);
   const valueStart = block.valueStartAt(from);
   const keyAt = keyStarts[row] as number;
@@ -111,18 +106,18 @@ function copyRows(columns: ScanColumns, row: number, block: Block, from: number,
     valueStarts[index + 1] = block.valueStartAt(at + 1) - valueStart + valueAt;
     timestamps[index] = block.timestampAt(at);
   }
-  writeBytes(columns.keyBytes, keyAt, block.keyBytes, keyStart, block.keyStartAt(to));
-  writeBytes(columns.valueBytes, valueAt, block.valueBytes, valueStart, block.valueStartAt(to));
+  writeBytes(chunk.keyBytes, keyAt, block.keyBytes, keyStart, block.keyStartAt(to));
+  writeBytes(chunk.valueBytes, valueAt, block.valueBytes, valueStart, block.valueStartAt(to));
 }
 
-function copyResolved(columns: ScanColumns, row: number, resolved: ResolvedRow): void {
-  const { keyStarts, valueStarts, timestamps } = columns;
+function copyResolved(chunk: ScanChunk, row: number, resolved: ResolvedRow): void {
+  const { keyStarts, valueStarts, timestamps } = chunk;
   const { keyBytes, keyStart, keyEnd, valueBytes, valueStart, valueEnd } = resolved;
   const keyAt = keyStarts[row] as number;
   const valueAt = valueStarts[row] as number;
   keyStarts[row + 1] = keyAt + keyEnd - keyStart;
   valueStarts[row + 1] = valueAt + valueEnd - valueStart;
   timestamps[row] = resolved.timestamp;
-  writeBytes(columns.keyBytes, keyAt, keyBytes, keyStart, keyEnd);
-  writeBytes(columns.valueBytes, valueAt, valueBytes, valueStart, valueEnd);
+  writeBytes(chunk.keyBytes, keyAt, keyBytes, keyStart, keyEnd);
+  writeBytes(chunk.valueBytes, valueAt, valueBytes, valueStart, valueEnd);
 }

@@ -12,7 +12,7 @@ import type { OwnBytes, Prune, ScanRow } from '../api.ts';
 import { holdsKey, overlaps } from './file-bounds.ts';
 import { Lookup, type LookupTarget } from './lookup.ts';
 import { runLookup } from './run-lookup.ts';
-import { chunkOf, type ScanChunk } from './scan-chunk.ts';
+import type { ScanChunk } from './scan-chunk.ts';
 import { valueOf } from './value-of.ts';
 
 /** For so many rows the hidden files are looked through at once; each row is compared with those few that they leave. */
@@ -31,11 +31,11 @@ export interface MatchOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Returns the rows that match as a chunk of their own; `undefined` if none does. */
+/** Returns the rows that match in their order. */
 export async function matchingRows(
   chunk: ScanChunk,
   { prune, target, hidden: allHidden, folded, limit, signal }: MatchOptions,
-): Promise<ScanChunk | undefined> {
+): Promise<ScanRow[]> {
   const rows: ScanRow[] = [];
   const nearChunk = filesBetween(allHidden, chunk, 0, chunk.length - 1);
   let hidden = nearChunk;
@@ -55,7 +55,7 @@ export async function matchingRows(
     if (found === undefined) continue;
     if (isFolded ? prune.where(found) : found.timestamp === row.timestamp) rows.push(found);
   }
-  return rows.length === 0 ? undefined : chunkOf(rows);
+  return rows;
 }
 
 /** Returns the files that may hold keys from that of one row to that of another, of a chunk in either order. */

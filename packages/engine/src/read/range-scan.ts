@@ -35,7 +35,7 @@ import { ChunkBuilder } from './chunk-builder.ts';
 import { LookupTarget } from './lookup.ts';
 import { matchingRows } from './matching-rows.ts';
 import { ReadTime } from './read-time.ts';
-import type { ScanChunk } from './scan-chunk.ts';
+import type { ScanChunk, ScanUnit } from './scan-chunk.ts';
 import { HIDDEN_KEYS_MAX, ShardScan } from './scan-shard.ts';
 import { latestTime, nowOf, pastTime } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
@@ -103,6 +103,7 @@ export class RangeScan {
   readonly #times: readonly ReadTime[];
   readonly #report = new ReadCounts();
   readonly #rows = new ChunkBuilder();
+  readonly #unit: ScanUnit;
   /** The rows of the next chunk at most. */
   #rowsMax: number;
   #view: StoreView;
@@ -125,6 +126,7 @@ export class RangeScan {
     start: ScanStart,
     range: KeyInterval,
     options: RangeScanOptions,
+    unit: ScanUnit,
   ) {
     checkOrder(options);
     const { limit } = options;
@@ -133,6 +135,7 @@ export class RangeScan {
     this.#context = context;
     this.#family = family;
     this.#options = options;
+    this.#unit = unit;
     this.#first = view;
     this.#timestamp = timestamp;
     const [first, last] = positionsWithin(view, range);
@@ -215,7 +218,7 @@ export class RangeScan {
     if (!isWorthAnother(error, this.#restarts)) throw error;
     this.#restarts += 1;
     this.#loading = undefined;
-    this.#rows.take();
+    this.#rows.take(this.#unit);
     this.#leaveShard();
     if (error instanceof VanishedFile)
       this.#view = await abortable(this.#context.source.replace(error), this.#options.signal);
@@ -230,7 +233,7 @@ export class RangeScan {
       if (shard === undefined) return undefined;
       const step = shard.fill(rows, Math.min(this.#rowsMax, this.#left), CHUNK_BYTES);
       if (step === END) this.#leaveShard();
-      const chunk = rows.take();
+      const chunk = rows.take(this.#unit);
       if (chunk !== undefined) this.#pass(chunk, chunk.length);
       if (step === BLOCKED && this.#left > 0) this.#load();
       if (chunk !== undefined) return chunk;
@@ -250,12 +253,16 @@ export class RangeScan {
       if (shard === undefined) return undefined;
       const folded = new Set<number>();
       const step = shard.fill(rows, this.#rowsMax, CHUNK_BYTES, (row) => folded.add(row));
-      const read = rows.take();
+      // In memory of their own: the rows that match are not to keep the others alive.
+      const read = rows.take('chunks');
       if (read !== undefined) {
         const { hidden } = shard;
         const target = this.#targetOf(this.#positionAt(this.#done));
         const { signal } = this.#options;
-        const chunk = await matchingRows(read, { prune, target, hidden, folded, limit: this.#left, signal });
+        const limit = this.#left;
+        for (const row of await matchingRows(read, { prune, target, hidden, folded, limit, signal }))
+          rows.addRow(row);
+        const chunk = rows.take(this.#unit);
         this.#pass(read, chunk?.length ?? 0);
         if (step === END) this.#leaveShard();
         if (chunk !== undefined) return chunk;

@@ -170,7 +170,8 @@ export class Reader {
     options: Pick<ScanOptions, 'reverse' | 'signal'>,
   ): Scan {
     return new Scan({
-      begin: () => new RangeScan(this.#context, family, { view, timestamp: undefined }, interval, options),
+      begin: (unit) =>
+        new RangeScan(this.#context, family, { view, timestamp: undefined }, interval, options, unit),
       check: () => throwIfAborted(options.signal),
       onEnd: () => undefined,
     });
@@ -212,14 +213,14 @@ export class Reader {
   scan(options: ScanOptions, check: () => void, observer?: ScanObserver): Scan {
     const { prune } = options;
     return new Scan({
-      begin: () => {
+      begin: (unit) => {
         check();
         const family = this.#context.family(options.family);
         const interval = keyIntervalOf(options);
         const now = this.#startNow(options, interval);
-        if (now !== undefined) return new RangeScan(this.#context, family, now, interval, options);
+        if (now !== undefined) return new RangeScan(this.#context, family, now, interval, options, unit);
         const later = this.#viewFor(options).then((view) => this.#settle(view, options, interval));
-        return later.then((start) => new RangeScan(this.#context, family, start, interval, options));
+        return later.then((start) => new RangeScan(this.#context, family, start, interval, options, unit));
       },
       observer,
       check,

@@ -1,13 +1,16 @@
 /** Rows of a scan as columns. */
 import { markAsUntransferable } from 'node:worker_threads';
-import { concatBytes } from '@clortho/base';
+import { Slabs } from '@clortho/base';
 import type { OwnBytes, ScanRow } from '../api.ts';
 
-/** The columns of a {@link ScanChunk}. */
-export type ScanColumns = Pick<
-  ScanChunk,
-  'keyBytes' | 'keyStarts' | 'valueBytes' | 'valueStarts' | 'timestamps'
->;
+/** How a scan is read. Rows share their memory, so none may take it to another thread; a chunk has its own. */
+export type ScanUnit = 'rows' | 'chunks';
+
+const SLAB_BYTES = 64 * 1024;
+/** Rows that take more have memory of their own, so that little of a slab is left over. */
+const SHARED_BYTES_MAX = SLAB_BYTES / 4;
+
+const slabs = new Slabs(SLAB_BYTES);
 
 /**
  * Rows next to each other in the order of a scan. Row `i` has the key `keyBytes[keyStarts[i], keyStarts[i + 1])`, the value
@@ -30,66 +33,47 @@ export class ScanChunk {
   /** Of each row, the commit timestamp of the newest version that contributed. */
   readonly timestamps: Float64Array;
   /** What `subarray` asks of an array, at hand: a view takes half the time. */
-  readonly #keyMemory: ArrayBuffer;
+  readonly #memory: ArrayBuffer;
   readonly #keyOffset: number;
-  readonly #valueMemory: ArrayBuffer;
   readonly #valueOffset: number;
 
-  /** Takes ownership of columns. Made by scans. */
-  constructor(columns: ScanColumns) {
-    this.length = columns.timestamps.length;
-    this.keyBytes = columns.keyBytes;
-    this.keyStarts = columns.keyStarts;
-    this.valueBytes = columns.valueBytes;
-    this.valueStarts = columns.valueStarts;
-    this.timestamps = columns.timestamps;
-    this.#keyMemory = columns.keyBytes.buffer as ArrayBuffer;
-    this.#keyOffset = columns.keyBytes.byteOffset;
-    this.#valueMemory = columns.valueBytes.buffer as ArrayBuffer;
-    this.#valueOffset = columns.valueBytes.byteOffset;
+  /** Made by scans: columns of zeros, in one piece of memory. Five would take longer to come by than a few rows to copy. */
+  constructor(rows: number, keyBytes: number, valueBytes: number, unit: ScanUnit) {
+    const startBytes = (rows + 1) * Uint32Array.BYTES_PER_ELEMENT;
+    const timestampBytes = rows * Float64Array.BYTES_PER_ELEMENT;
+    const bytes = timestampBytes + 2 * startBytes + keyBytes + valueBytes;
+    const isShared = unit === 'rows' && bytes <= SHARED_BYTES_MAX;
+    const offset = isShared ? slabs.cut(bytes) : 0;
+    const memory = isShared ? slabs.memory : new ArrayBuffer(bytes);
+    if (unit === 'rows' && !isShared) markAsUntransferable(memory);
+    const starts = offset + timestampBytes;
+    this.length = rows;
+    this.#memory = memory;
+    this.#keyOffset = starts + 2 * startBytes;
+    this.#valueOffset = this.#keyOffset + keyBytes;
+    this.timestamps = new Float64Array(memory, offset, rows);
+    this.keyStarts = new Uint32Array(memory, starts, rows + 1);
+    this.valueStarts = new Uint32Array(memory, starts + startBytes, rows + 1);
+    this.keyBytes = new Uint8Array(memory, this.#keyOffset, keyBytes);
+    this.valueBytes = new Uint8Array(memory, this.#valueOffset, valueBytes);
   }
 
   /** Returns a key as a view. */
   key(row: number): OwnBytes {
     const start = this.keyStarts[row] as number;
     const length = (this.keyStarts[row + 1] as number) - start;
-    return new Uint8Array(this.#keyMemory, this.#keyOffset + start, length);
+    return new Uint8Array(this.#memory, this.#keyOffset + start, length);
   }
 
   /** Returns a value as a view. */
   value(row: number): OwnBytes {
     const start = this.valueStarts[row] as number;
     const length = (this.valueStarts[row + 1] as number) - start;
-    return new Uint8Array(this.#valueMemory, this.#valueOffset + start, length);
+    return new Uint8Array(this.#memory, this.#valueOffset + start, length);
   }
 
   /** Returns a row, key and value as views. */
   row(row: number): ScanRow {
     return { key: this.key(row), value: this.value(row), timestamp: this.timestamps[row] as number };
   }
-}
-
-/** Keeps a chunk from being transferred: where its rows are handed out one by one, one of them would take the others along. */
-export function keepHere({ keyBytes, valueBytes }: ScanChunk): void {
-  markAsUntransferable(keyBytes.buffer);
-  markAsUntransferable(valueBytes.buffer);
-}
-
-/** Returns rows as a chunk. */
-export function chunkOf(rows: readonly ScanRow[]): ScanChunk {
-  return new ScanChunk({
-    keyBytes: concatBytes(rows.map(({ key }) => key)),
-    keyStarts: startsOf(rows.map(({ key }) => key.length)),
-    valueBytes: concatBytes(rows.map(({ value }) => value)),
-    valueStarts: startsOf(rows.map(({ value }) => value.length)),
-    timestamps: Float64Array.from(rows, ({ timestamp }) => timestamp),
-  });
-}
-
-function startsOf(lengths: readonly number[]): Uint32Array {
-  const starts = new Uint32Array(lengths.length + 1);
-  lengths.forEach((length, row) => {
-    starts[row + 1] = (starts[row] as number) + length;
-  });
-  return starts;
 }

@@ -5,7 +5,7 @@
 import { ClorthoError } from '@clortho/base';
 import type { PruneReport, ScanRow } from '../api.ts';
 import type { RangeScan } from './range-scan.ts';
-import { keepHere, type ScanChunk } from './scan-chunk.ts';
+import type { ScanChunk, ScanUnit } from './scan-chunk.ts';
 
 type Next = IteratorResult<ScanRow, undefined>;
 
@@ -20,7 +20,7 @@ export interface ScanObserver {
 /** What a scan is made of. */
 export interface ScanParts {
   /** Begins: called once, when the first row or chunk is asked for. */
-  readonly begin: () => RangeScan | Promise<RangeScan>;
+  readonly begin: (unit: ScanUnit) => RangeScan | Promise<RangeScan>;
   /** Called before anything is handed out; throws if the scan may not go on. */
   readonly check: () => void;
   readonly observer?: ScanObserver | undefined;
@@ -31,8 +31,8 @@ export interface ScanParts {
 /**
  * Rows in key order, all of one moment. Use it once: as an iterable of rows, or through {@link Scan.chunks}.
  *
- * Rows that come one after the other may share memory with each other, and with nothing else: keep copies of a few rows
- * rather than the rows, or they keep up to a thousand neighbours alive.
+ * The bytes of a row are the caller's, but its `buffer` holds other rows, also of other scans, as that of a small `Buffer` does: keep
+ * copies of a few rows rather than the rows, or each keeps some 64 to 128 KiB alive.
  */
 export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   readonly #begin: ScanParts['begin'];
@@ -43,7 +43,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   #chunk: ScanChunk | undefined;
   #row = 0;
   #ended = false;
-  #isByChunks = false;
+  #unit: ScanUnit = 'rows';
   /** The call that was made last, while it is not answered. */
   #pending: Promise<unknown> | undefined;
 
@@ -57,15 +57,14 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
 
   /** Returns the next row. */
   next(): Promise<IteratorResult<ScanRow, undefined>> {
+    // No closure in here: its scope would be allocated for every row, whether it is made or not.
     const chunk = this.#chunk;
     if (chunk === undefined || this.#row === chunk.length || this.#pending !== undefined)
-      return this.#isByChunks && !this.#ended
-        ? Promise.reject(readTwice())
-        : this.#queued(() => this.#nextRow());
+      return this.#nextInTurn();
     try {
       this.#check();
     } catch (error) {
-      return this.#queued(() => this.#fail(error));
+      return this.throw(error);
     }
     return Promise.resolve({ value: chunk.row(this.#row++), done: false });
   }
@@ -77,9 +76,9 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
    * @throws {ClorthoError} `CLORTHO_INVALID` if rows were read, or chunks asked for, before.
    */
   chunks(): AsyncGenerator<ScanChunk, void, undefined> {
-    if (this.#source !== undefined || this.#ended || this.#pending !== undefined || this.#isByChunks)
+    if (this.#source !== undefined || this.#ended || this.#pending !== undefined || this.#unit === 'chunks')
       throw readTwice();
-    this.#isByChunks = true;
+    this.#unit = 'chunks';
     const chunks = this.#chunks();
     const leave = chunks.return.bind(chunks);
     const fail = chunks.throw.bind(chunks);
@@ -153,6 +152,11 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     if (isLast()) this.#pending = undefined;
   }
 
+  #nextInTurn(): Promise<Next> {
+    if (this.#unit === 'chunks' && !this.#ended) return Promise.reject(readTwice());
+    return this.#queued(() => this.#nextRow());
+  }
+
   #nextRow(): Next | Promise<Next> {
     try {
       if (!this.#ended) this.#check();
@@ -170,7 +174,6 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   #firstRow(chunk: ScanChunk | undefined): Next | Promise<Next> {
     if (chunk === undefined) return this.#finish();
     this.#check();
-    keepHere(chunk);
     this.#chunk = chunk;
     this.#row = 1;
     return { value: chunk.row(0), done: false };
@@ -182,7 +185,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     return observer === undefined ? this.#gather() : observer.watch(async () => this.#gather());
   }
 
-  #gather(source = this.#source ?? this.#begin()): ReturnType<RangeScan['next']> {
+  #gather(source = this.#source ?? this.#begin(this.#unit)): ReturnType<RangeScan['next']> {
     if (source instanceof Promise) return source.then((begun) => this.#gather(begun));
     this.#source = source;
     return source.next();

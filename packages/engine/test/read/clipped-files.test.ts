@@ -101,7 +101,7 @@ it('every row is found once, in order, the newest of its key, both ways', () => 
       const scan = new ShardScan({ target, interval, reverse, report, mayMatch: undefined });
       const gathered = { rows: new ChunkBuilder() };
       while (scan.fill(gathered.rows, 1000, 1e9) === ROW);
-      const chunk = gathered.rows.take();
+      const chunk = gathered.rows.take('rows');
       const found = Array.from({ length: chunk?.length ?? 0 }, (_, row) => [
         Buffer.from(chunk?.key(row) ?? []).toString(),
         chunk?.timestamps[row],
