@@ -328,3 +328,30 @@ it('the next block is on its way while the consumer works', async () => {
   expect(gets).toBe(3);
   await store.close();
 });
+
+it('a scan of Current that ends with the last row of a block does not ask for the next one', async () => {
+  const store = await open('memory:', { ...quiet, ...(await compacted(200)), cacheBytes: 0 });
+  await collect(store.scan());
+  const before = (await store.stats()).objects.gets;
+  // A block has two rows.
+  expect(await collect(store.scan({ limit: 2 }))).toHaveLength(2);
+  expect((await store.stats()).objects.gets - before).toBe(1);
+  await store.close();
+});
+
+it('a key whose versions lie in two blocks of the only run is given once', async () => {
+  const tuning = { threads: 0, blockBytes: 64, deltaRuns: 1, headFileBytes: 0 };
+  const store = await open('memory:', { time: 'external', tuning });
+  const keys = Array.from({ length: 20 }, (_, number) => keyOf(number));
+  const valueAt = (timestamp: number): string => `${timestamp}`.repeat(70);
+  for (const timestamp of [1, 2, 3])
+    await store.write(
+      keys.map((key) => ({ type: 'put', key, value: valueAt(timestamp) })),
+      { timestamp },
+    );
+  await expect
+    .poll(async () => (await store.stats()).shards[0]?.families[0]?.delta, { timeout: 20_000 })
+    .toMatchObject({ runs: 1, rows: 60 });
+  expect(shown(await collect(store.scan()))).toEqual(keys.map((key) => `${key}=${valueAt(3)}@3`));
+  await store.close();
+});

@@ -1,7 +1,7 @@
 /** The public names of `@clortho/sst`. */
 
 export { ENCODED_BLOCK_BYTES_MAX, type EncodedBlock } from './assembly/block-workshop.ts';
-export { Block } from './block/block.ts';
+export { Block, type RowColumns } from './block/block.ts';
 export { ChosenRows } from './block/chosen-rows.ts';
 export { WorkMemory } from './block/work-memory.ts';
 export type { Codec, CodecName } from './codec/codec.ts';

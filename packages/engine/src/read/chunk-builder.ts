@@ -5,7 +5,7 @@
  *
  * Rows that follow each other in a block are one piece: their keys, and their values, are copied at once.
  */
-import { emptyArray, writeBytes } from '@clortho/base';
+import { writeBytes } from '@clortho/base';
 import type { Resolved, VersionGroup } from '@clortho/compaction';
 import { Block, type ChosenRows } from '@clortho/sst';
 import type { ScanRow } from '../api.ts';
@@ -16,18 +16,23 @@ type KeySlice = Pick<VersionGroup, 'keyBytes' | 'keyStart' | 'keyEnd'>;
 /** A row that was resolved from the versions of its key. */
 type ResolvedRow = KeySlice & Resolved;
 
+/** The rows `[from, to)` of a block, or one that was resolved. */
+class Piece {
+  source: Block | ResolvedRow | undefined;
+  from = 0;
+  to = 0;
+  next: Piece | undefined;
+}
+
 /** See the module. Ready for the next chunk after each {@link ChunkBuilder.take}. */
 export class ChunkBuilder {
   /** How many rows were gathered. */
   rows = 0;
   /** The bytes of their keys and values. */
   bytes = 0;
-  /** Of each piece, the block of its rows `[from, to)`, or the one row that it is. */
-  readonly #pieces: (Block | ResolvedRow | undefined)[] = emptyArray();
-  readonly #froms: number[] = emptyArray();
-  readonly #tos: number[] = emptyArray();
-  /** How many pieces there are; the arrays may be longer. */
-  #count = 0;
+  /** The pieces, a list that is used again from chunk to chunk: it may go on behind the last one. */
+  readonly #first = new Piece();
+  #last: Piece | undefined;
   #keyBytes = 0;
 
   /** Adds rows `[from, to)` of a block, of which there is at least one. */
@@ -36,8 +41,8 @@ export class ChunkBuilder {
     this.rows += to - from;
     this.bytes += keys + block.valueStartAt(to) - block.valueStartAt(from);
     this.#keyBytes += keys;
-    const last = this.#count - 1;
-    if (last >= 0 && this.#pieces[last] === block && this.#tos[last] === from) this.#tos[last] = to;
+    const last = this.#last;
+    if (last?.source === block && last.to === from) last.to = to;
     else this.#add(block, from, to);
   }
 
@@ -70,44 +75,29 @@ export class ChunkBuilder {
   take(unit: ScanUnit): ScanChunk | undefined {
     if (this.rows === 0) return undefined;
     const chunk = new ScanChunk(this.rows, this.#keyBytes, this.bytes - this.#keyBytes, unit);
-    for (let index = 0, row = 0; index < this.#count; index += 1) {
-      const piece = this.#pieces[index];
-      const from = this.#froms[index] as number;
-      const to = this.#tos[index] as number;
-      if (piece instanceof Block) copyRows(chunk, row, piece, from, to);
-      else copyResolved(chunk, row, piece as ResolvedRow);
+    for (let piece = this.#first, row = 0; row < this.rows; piece = piece.next as Piece) {
+      const { source, from, to } = piece;
+      if (source instanceof Block) source.copyRows(from, to, chunk, row);
+      else copyResolved(chunk, row, source as ResolvedRow);
       row += to - from;
-      this.#pieces[index] = undefined;
+      piece.source = undefined;
     }
-    this.#count = 0;
+    this.#last = undefined;
     this.rows = 0;
     this.bytes = 0;
     this.#keyBytes = 0;
     return chunk;
   }
 
-  #add(piece: Block | ResolvedRow, from: number, to: number): void {
-    const index = this.#count++;
-    this.#pieces[index] = piece;
-    this.#froms[index] = from;
-    this.#tos[index] = to;
+  #add(source: Block | ResolvedRow, from: number, to: number): void {
+    const last = this.#last;
+    if (last !== undefined) last.next ??= new Piece();
+    const piece = last?.next ?? this.#first;
+    piece.source = source;
+    piece.from = from;
+    piece.to = to;
+    this.#last = piece;
   }
-}
-
-/** Copies rows `[from, to)` of a block to where row `row` and those after it start, and notes where they end. */
-function copyRows(chunk: ScanChunk, row: number, block: Block, from: number, to: number): void {
-  const { keyStarts, valueStarts, timestamps } = chunk;
-  const keyStart = block.keyStartAt(from);
-  const valueStart = block.valueStartAt(from);
-  const keyAt = keyStarts[row] as number;
-  const valueAt = valueStarts[row] as number;
-  for (let at = from, index = row; at < to; at += 1, index += 1) {
-    keyStarts[index + 1] = block.keyStartAt(at + 1) - keyStart + keyAt;
-    valueStarts[index + 1] = block.valueStartAt(at + 1) - valueStart + valueAt;
-    timestamps[index] = block.timestampAt(at);
-  }
-  writeBytes(chunk.keyBytes, keyAt, block.keyBytes, keyStart, block.keyStartAt(to));
-  writeBytes(chunk.valueBytes, valueAt, block.valueBytes, valueStart, block.valueStartAt(to));
 }
 
 function copyResolved(chunk: ScanChunk, row: number, resolved: ResolvedRow): void {

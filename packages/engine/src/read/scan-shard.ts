@@ -6,7 +6,7 @@
  * reference, along with those after it.
  *
  * Invariants:
- * - Rows come in key order (reversed with `reverse`), each key at most once.
+ * - Rows come in key order (reversed with `reverse`), each key at most once. Current is trusted to have one row per key, also across blocks.
  * - A row that is gathered is what a point lookup at the same time finds, unless files or blocks were skipped by `mayMatch`.
  */
 import { compareSlices, type KeyInterval } from '@clortho/base';
@@ -28,7 +28,7 @@ import {
   type MayMatch,
   MERGE,
   MergingCursor,
-  PUT,
+  NEVER,
   ROW,
   type RowCursor,
   type Step,
@@ -70,7 +70,10 @@ export class ShardScan {
   #rules: VersionRules | undefined;
   /** Whether a put that is alone of its key is taken as it is. */
   #takesPuts = false;
-  readonly #group = new VersionGroup();
+  /** The time at which puts have to be visible; `NEVER` for the newest state, above which no row lies. */
+  readonly #putsAt: number;
+  /** Of the key that is being resolved; most short scans meet none. */
+  #group: VersionGroup | undefined;
   #step: Step;
   /** The block that was last asked for the end of the interval, and the row there. */
   #bounded: Block | undefined;
@@ -84,6 +87,7 @@ export class ShardScan {
     this.#target = target;
     this.#interval = interval;
     this.#reverse = reverse;
+    this.#putsAt = target.time.latest ? NEVER : target.time.asOf;
     this.#sources = sources;
     this.#only = inputs.length === 1 ? inputs[0] : undefined;
     this.#merged = this.#only === undefined ? new MergingCursor(inputs) : undefined;
@@ -109,15 +113,18 @@ export class ShardScan {
     const { time } = this.#target;
     const rules = this.#rules;
     if (rules === undefined) return BLOCKED;
-    const group = this.#group;
     const collect = reverse ? collectGroupBackward : collectGroup;
     let hidden = 0;
     while (into.rows < rowsMax && into.bytes < bytesMax) {
-      if (this.#takesPuts && this.#step === ROW && !group.begun) this.#takePuts(into, rowsMax, bytesMax);
-      if (into.rows >= rowsMax || into.bytes >= bytesMax) break;
       if (this.#step === BLOCKED) return BLOCKED;
-      if (this.#step === END && !group.begun) return END;
-      if (this.#step === ROW && !group.begun && !isWithin(this.#cursor, interval, reverse)) return END;
+      if (this.#group?.begun !== true) {
+        if (this.#takesPuts && this.#step === ROW) this.#takePuts(into, rowsMax, bytesMax);
+        if (into.rows >= rowsMax || into.bytes >= bytesMax) break;
+        if (this.#step !== ROW) return this.#step;
+        if (!isWithin(this.#cursor, interval, reverse)) return END;
+      }
+      this.#group ??= new VersionGroup();
+      const group = this.#group;
       this.#step = collect(this.#cursor, group, this.#step, time.asOf);
       if (this.#step === BLOCKED) return BLOCKED;
       const resolved = resolveAt(group, time.asOf, rules, time.expiryAt);
@@ -143,7 +150,7 @@ export class ShardScan {
   /** Returns the key that comes next, a copy; `undefined` where that is not known yet. */
   nextKey(): Uint8Array | undefined {
     if (this.#step !== ROW) return undefined;
-    const { keyBytes, keyStart, keyEnd } = this.#group.begun ? this.#group : this.#cursor;
+    const { keyBytes, keyStart, keyEnd } = this.#group?.begun === true ? this.#group : this.#cursor;
     return keyBytes.slice(keyStart, keyEnd);
   }
 
@@ -170,50 +177,40 @@ export class ShardScan {
     else this.#takeLone(this.#merged as MergingCursor<BlockCursor>, into, rowsMax, bytesMax);
   }
 
-  /** The last row of a block is never taken: the next block may begin with an older version of it. */
+  /** The last row of a block is taken of Current only: elsewhere the next block may begin with an older version of it. */
   #takeStretches(cursor: BlockCursor, into: ChunkBuilder, rowsMax: number, bytesMax: number): void {
-    while (into.rows < rowsMax && into.bytes < bytesMax) {
+    const spared = this.#sources.isCurrentOnly ? 0 : 1;
+    while (this.#step === ROW && into.rows < rowsMax && into.bytes < bytesMax) {
       const block = cursor.block as Block;
-      const from = cursor.row;
-      const end = Math.min(this.#endIn(block, cursor.rowEnd), from + rowsMax - into.rows);
-      let to = from;
-      while (to < end && this.#isTaken(block, to)) to += 1;
+      const { row: from, rowEnd } = cursor;
+      const end = Math.min(rowEnd - spared, this.#endIn(block), from + rowsMax - into.rows);
+      const to = block.lonePutsEnd(from, end, this.#putsAt);
       if (to === from) return;
       into.addRows(block, from, to);
-      this.#step = cursor.moveTo(to);
+      this.#step = cursor.moveTo(Math.min(to, rowEnd - 1));
+      if (to === rowEnd) this.#step = cursor.next();
     }
   }
 
   #takeLone(cursor: MergingCursor<BlockCursor>, into: ChunkBuilder, rowsMax: number, bytesMax: number): void {
-    const { asOf } = this.#target.time;
     do {
       chosen.clear(rowsMax - into.rows);
-      cursor.chooseLone(chosen, asOf, this.#interval.end);
+      cursor.chooseLone(chosen, this.#putsAt, this.#interval.end);
       into.addChosen(chosen);
       this.#step = cursor.step;
     } while (!chosen.hasRoom && into.rows < rowsMax && into.bytes < bytesMax);
     chosen.release();
   }
 
-  #isTaken(block: Block, row: number): boolean {
-    const { asOf } = this.#target.time;
-    return (
-      block.kindAt(row) === PUT &&
-      block.differsFromNext(row) &&
-      block.timestampAt(row) <= asOf &&
-      block.endAt(row) > asOf
-    );
-  }
-
-  /** Returns where the rows of the block end that have a next one and lie within the interval. */
-  #endIn(block: Block, rowEnd: number): number {
+  /** Returns where the rows of the block end that lie within the interval. */
+  #endIn(block: Block): number {
     const { end } = this.#interval;
-    if (end === undefined) return rowEnd - 1;
+    if (end === undefined) return block.rows;
     if (this.#bounded !== block) {
       this.#bounded = block;
       this.#boundedEnd = block.lowerBound(end, Number.POSITIVE_INFINITY);
     }
-    return Math.min(rowEnd - 1, this.#boundedEnd);
+    return this.#boundedEnd;
   }
 }
 

@@ -32,6 +32,8 @@ const NO_FILES: readonly FileEntry[] = [];
 export class ShardCursor {
   /** Delta files of which all or some rows may have been skipped. */
   readonly hidden: readonly FileEntry[];
+  /** Whether only files of Current are read: then no key has more than one row. */
+  readonly isCurrentOnly: boolean;
   readonly #inputs: (SstCursor | LevelCursor)[] = emptyArray();
   readonly #report: PruneReport;
   readonly #mayMatch: MayMatch | undefined;
@@ -43,11 +45,10 @@ export class ShardCursor {
     report: PruneReport,
     mayMatch?: MayMatch,
   ) {
-    const wanted = (file: FileEntry): boolean => isWanted(file, interval, time);
-    let delta: readonly FileEntry[] = files.delta.filter((file) => file.rows > 0 && wanted(file));
+    let delta = wantedOf(files.delta, interval, time);
     let current = currentWithin(files.current, interval);
-    if (!time.latest) current = current.filter(wanted);
-    let history = time.latest ? NO_FILES : files.history.filter(wanted);
+    if (!time.latest) current = wantedOf(current, interval, time);
+    let history = time.latest ? NO_FILES : wantedOf(files.history, interval, time);
     let hidden = NO_FILES;
     if (mayMatch !== undefined) {
       const countAll = (): true => {
@@ -68,12 +69,13 @@ export class ShardCursor {
       hidden = plain;
     }
     this.hidden = hidden;
+    this.isCurrentOnly = delta.length === 0 && history.length === 0;
     this.#report = report;
     this.#mayMatch = mayMatch;
-    for (const lane of lanesOf(delta)) this.#add(tables, lane);
+    this.#addAll(tables, delta);
     if (current.length > 0 && isOneLane(files.current)) this.#add(tables, current as Readonly<Lane>);
-    else for (const lane of lanesOf(current)) this.#add(tables, lane);
-    for (const lane of lanesOf(history)) this.#add(tables, lane);
+    else this.#addAll(tables, current);
+    this.#addAll(tables, history);
   }
 
   /** What is to be merged. */
@@ -90,6 +92,10 @@ export class ShardCursor {
         if (this.#mayMatch !== undefined) this.#report.filesRead -= input.filesAhead;
       }
     }
+  }
+
+  #addAll(tables: Tables, files: readonly FileEntry[]): void {
+    if (files.length > 0) for (const lane of lanesOf(files)) this.#add(tables, lane);
   }
 
   #add(tables: Tables, lane: Readonly<Lane>): void {
@@ -111,6 +117,10 @@ function statisticsOf(file: FileEntry, collectors: readonly CollectorDefinition[
     if (bytes !== undefined) statistics[collector.name] = collector.decode(bytes);
   }
   return statistics;
+}
+
+function wantedOf(files: readonly FileEntry[], interval: KeyInterval, time: ReadTime): readonly FileEntry[] {
+  return files.length === 0 ? files : files.filter((file) => file.rows > 0 && isWanted(file, interval, time));
 }
 
 function isWanted(file: FileEntry, interval: KeyInterval, time: ReadTime): boolean {

@@ -9,16 +9,26 @@
  * Invariants:
  * - Immutable: views of its arrays stay valid for as long as they are referenced, whatever the cache does.
  */
+import { writeBytes } from '@clortho/base';
 import type { Integers } from '../column/integers.ts';
 import { KEY_START, type Keys, keysWeight, ROW_NUMBERS, VALUE_START } from '../column/keys.ts';
 import { countBefore, hasKeyAt, likelyRowOf } from '../column/search-keys.ts';
-import type { RowKind } from '../row.ts';
+import { NEVER, PUT, type RowKind } from '../row.ts';
 
 /** What an object and its typed arrays cost besides their elements, roughly. */
 const OVERHEAD_BYTES = 680;
 
 /** Takes bytes that are read only to have the processor fetch them beside others: JavaScript has no prefetch, and what is not used is not read. */
-const fetched = new Int32Array(1);
+const fetched = new Float64Array(1);
+
+/** Rows as columns to write to: row i has the key `keyBytes[keyStarts[i], keyStarts[i + 1])`, the value likewise, and `timestamps[i]`. */
+export interface RowColumns {
+  readonly keyBytes: Uint8Array;
+  readonly keyStarts: Uint32Array;
+  readonly valueBytes: Uint8Array;
+  readonly valueStarts: Uint32Array;
+  readonly timestamps: Float64Array;
+}
 
 /** The rows of one data block; see {@link Sst.cursor} for reading them in order. */
 export class Block implements Keys {
@@ -38,13 +48,23 @@ export class Block implements Keys {
   /** The arrays of columns that are not constant, at hand: a column as an object would be one more place to touch. */
   readonly #timestampValues: Float64Array | undefined;
   readonly #endValues: Float64Array | undefined;
-  readonly #timestamp: number;
-  readonly #end: number;
+  /** Numbers from the start: V8 boxes a field that once was `undefined`, and then every timestamp that is returned in its place. */
+  readonly #timestamp: number = 0;
+  readonly #end: number = 0;
   readonly #kinds: Uint8Array | undefined;
   readonly #kind: RowKind;
+  /** Whether all rows are puts without an end, each of a key of its own: as most blocks of most files. */
+  readonly #isPlain: boolean;
 
-  /** Takes ownership of decoded columns of equal length; the row table of the keys has the starts of the values. */
-  constructor(keys: Keys, timestamps: Integers, ends: Integers, kinds: Integers, valueBytes: Uint8Array) {
+  /** Takes ownership of decoded columns of equal length; the row table of the keys has the starts of the values. `isDistinct`: no key has two rows. */
+  constructor(
+    keys: Keys,
+    isDistinct: boolean,
+    timestamps: Integers,
+    ends: Integers,
+    kinds: Integers,
+    valueBytes: Uint8Array,
+  ) {
     this.rows = keys.rows;
     this.shared = keys.shared;
     this.table = keys.table;
@@ -58,6 +78,7 @@ export class Block implements Keys {
     this.#end = ends.constant;
     this.#kinds = kinds.values === undefined ? undefined : Uint8Array.from(kinds.values);
     this.#kind = kinds.constant as RowKind;
+    this.#isPlain = isDistinct && isAll(kinds, PUT) && isAll(ends, NEVER);
     this.weight =
       OVERHEAD_BYTES +
       keysWeight(keys) +
@@ -89,11 +110,6 @@ export class Block implements Keys {
     );
   }
 
-  /** Tells whether a row, which is not the last, has another key than the next one: surely, if it says so. */
-  differsFromNext(row: number): boolean {
-    return this.table[row * ROW_NUMBERS] !== this.table[(row + 1) * ROW_NUMBERS];
-  }
-
   /** Returns the timestamp of a row. */
   timestampAt(row: number): number {
     const values = this.#timestampValues;
@@ -111,13 +127,58 @@ export class Block implements Keys {
     return this.#kinds === undefined ? this.#kind : (this.#kinds[row] as RowKind);
   }
 
+  /** Tells whether a row is a put that had begun and not ended at `asOf`; at `NEVER`, one that has no end. */
+  isPutAt(row: number, asOf: number): boolean {
+    if (this.kindAt(row) !== PUT || this.timestampAt(row) > asOf) return false;
+    const end = this.endAt(row);
+    return end > asOf || end === NEVER;
+  }
+
+  /**
+   * Returns up to where the rows `[from, end)` are puts at `asOf` ({@link Block.isPutAt}) that no other version of their key follows in
+   * this block. It may stop short of one that is. At `NEVER` it looks at no row of most blocks.
+   */
+  lonePutsEnd(from: number, end: number, asOf: number): number {
+    if (this.#isPlain && asOf === NEVER) return Math.max(from, end);
+    const { table } = this;
+    let row = from;
+    while (
+      row < end &&
+      this.isPutAt(row, asOf) &&
+      (this.#isPlain || table[row * ROW_NUMBERS] !== table[(row + 1) * ROW_NUMBERS])
+    ) {
+      row += 1;
+    }
+    return row;
+  }
+
+  /** Copies the rows `[from, to)` to where row `at` of the columns starts, and notes where each of them ends. There must be room. */
+  copyRows(from: number, to: number, columns: RowColumns, at: number): void {
+    const { keyStarts, valueStarts, timestamps } = columns;
+    const { table } = this;
+    const keyStart = this.keyStartAt(from);
+    const valueStart = this.valueStartAt(from);
+    const keyAt = (keyStarts[at] as number) | 0;
+    const valueAt = (valueStarts[at] as number) | 0;
+    const keyShift = keyAt - keyStart;
+    const valueShift = valueAt - valueStart;
+    for (let row = from, index = at; row < to; row += 1, index += 1) {
+      const next = (row + 1) * ROW_NUMBERS;
+      keyStarts[index + 1] = ((table[next + KEY_START] as number) + keyShift) | 0;
+      valueStarts[index + 1] = ((table[next + VALUE_START] as number) + valueShift) | 0;
+      timestamps[index] = this.timestampAt(row);
+    }
+    writeBytes(columns.keyBytes, keyAt, this.keyBytes, keyStart, this.keyStartAt(to));
+    writeBytes(columns.valueBytes, valueAt, this.valueBytes, valueStart, this.valueStartAt(to));
+  }
+
   /**
    * Returns the first row of a key above `key`, or of `key` itself with a timestamp at or below `timestamp`;
    * `rows` if there is none. With `Infinity` that is the first row of a key at or above, with `-Infinity` of a
    * key above.
    */
   lowerBound(key: Uint8Array, timestamp: number): number {
-    const row = likelyRowOf(this, key);
+    const row = this.#likelyRowOf(key);
     const isInTime = timestamp === Number.POSITIVE_INFINITY || this.timestampAt(row) <= timestamp;
     if (isInTime && hasKeyAt(this, row, key)) return row;
     return countBefore(this, this.#timestamps, key, timestamp, false);
@@ -125,16 +186,34 @@ export class Block implements Keys {
 
   /** Returns the first row of `key`; if it has none, `~row` of the row that it would be. */
   find(key: Uint8Array): number {
-    const { table, keyBytes, valueWords } = this;
-    fetched[0] = (table[table.length - 1] as number) + keyBytes.length + valueWords.getUint8(0) + this.#kind;
-    const likely = likelyRowOf(this, key);
-    const start = this.valueStartAt(likely);
-    const end = this.valueStartAt(likely + 1);
-    if (start < end)
-      fetched[0] =
-        valueWords.getUint8(start) + valueWords.getUint8((start + end) >>> 1) + valueWords.getUint8(end - 1);
+    const likely = this.#likelyRowOf(key);
     if (hasKeyAt(this, likely, key)) return likely;
     const row = countBefore(this, this.#timestamps, key, Number.POSITIVE_INFINITY, false);
     return row < this.rows && hasKeyAt(this, row, key) ? row : ~row;
   }
+
+  /** Returns {@link likelyRowOf}. What is read of that row next is fetched beside the search. */
+  #likelyRowOf(key: Uint8Array): number {
+    const { table, keyBytes, valueBytes, valueWords } = this;
+    fetched[0] =
+      (table[table.length - 1] as number) +
+      keyBytes.length +
+      valueBytes.length +
+      valueWords.getUint8(0) +
+      (this.#timestampValues?.length ?? 0);
+    const row = likelyRowOf(this, key);
+    const start = this.valueStartAt(row);
+    const end = this.valueStartAt(row + 1);
+    if (start < end)
+      fetched[0] =
+        valueWords.getUint8(start) +
+        valueWords.getUint8((start + end) >>> 1) +
+        valueWords.getUint8(end - 1) +
+        this.timestampAt(row);
+    return row;
+  }
+}
+
+function isAll({ values, constant }: Integers, number: number): boolean {
+  return values === undefined && constant === number;
 }

@@ -33,7 +33,7 @@ export function decodeBlock(section: Section, timestamp: number | undefined, mem
   const kinds = decodeIntegers(section, rows, PUT, MERGE);
   const valueLengths = decodeIntegers(section, rows, 0, VALUE_BYTES_MAX, valueRoom);
   const keys = decodeKeys(section, rows, KEY_BYTES_MAX, memory);
-  checkOrder(section, keys, timestamps);
+  const isDistinct = checkOrder(section, keys, timestamps);
   const { offset } = section;
   const length = section.bytes.length - offset;
   const start = memory === undefined ? offset : memory.copy(section.bytes, offset, offset + length);
@@ -41,5 +41,5 @@ export function decodeBlock(section: Section, timestamp: number | undefined, mem
   writeStarts(section, valueLengths, rows, start, start + length, table, VALUE_START, ROW_NUMBERS);
   if (table[rows * ROW_NUMBERS + VALUE_START] !== start + length)
     throw corruptSection(section, 'bytes left over');
-  return new Block(keys, timestamps, ends, kinds, memory === undefined ? section.bytes : memory.bytes);
+  return new Block(keys, isDistinct, timestamps, ends, kinds, memory?.bytes ?? section.bytes);
 }

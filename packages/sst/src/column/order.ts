@@ -5,12 +5,13 @@ import { type Integers, integerAt } from './integers.ts';
 import { KEY_START, type Keys, ROW_NUMBERS } from './keys.ts';
 
 /**
- * Checks that rows ascend strictly by (key ascending, timestamp descending).
+ * Checks that rows ascend strictly by (key ascending, timestamp descending). Returns whether every key has one row only.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT`.
  */
-export function checkOrder(section: Section, keys: Keys, timestamps: Integers): void {
+export function checkOrder(section: Section, keys: Keys, timestamps: Integers): boolean {
   const { keyBytes, table, shared, rows } = keys;
+  let isDistinct = true;
   for (let row = 1; row < rows; row += 1) {
     const at = row * ROW_NUMBERS;
     let order = (table[at - ROW_NUMBERS] as number) - (table[at] as number);
@@ -20,8 +21,12 @@ export function checkOrder(section: Section, keys: Keys, timestamps: Integers): 
       const start = table[at + KEY_START] as number;
       const end = table[at + ROW_NUMBERS + KEY_START] as number;
       order = compareSlices(keyBytes, beforeStart, start, keyBytes, start + shared, end);
-      if (order === 0) order = integerAt(timestamps, row) < integerAt(timestamps, row - 1) ? -1 : 1;
+      if (order === 0) {
+        isDistinct = false;
+        order = integerAt(timestamps, row) < integerAt(timestamps, row - 1) ? -1 : 1;
+      }
     }
     if (order >= 0) throw corruptSection(section, `row ${row} out of order`);
   }
+  return isDistinct;
 }

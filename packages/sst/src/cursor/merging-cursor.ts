@@ -20,7 +20,7 @@
 import { compareSlices, invariant } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import type { ChosenRows } from '../block/chosen-rows.ts';
-import { BLOCKED, END, PUT, ROW, type RowCursor, type RowKind, type Step } from '../row.ts';
+import { BLOCKED, END, ROW, type RowCursor, type RowKind, type Step } from '../row.ts';
 import type { BlockCursor } from './block-cursor.ts';
 import { BlockLanes } from './block-lanes.ts';
 import { emptyCursor } from './empty-cursor.ts';
@@ -145,7 +145,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   /**
    * Adds rows to `chosen`, from the current one on, and moves on behind them: for as long as each is alone of its key, they
    * lie in the blocks at hand, and there is room. The last row of a block is not chosen: what follows it is not known. With
-   * `asOf` rows are puts that are visible then, with `below` they have keys below it. No row of the current key may have been
+   * `asOf` rows are puts that are visible then ({@link Block.isPutAt}), with `below` they have keys below it. No row of the current key may have been
    * passed before.
    */
   chooseLone(
@@ -168,7 +168,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
       const number = numbers[winner] as number;
       if (row >= (limits[winner] as number) || number === Number.POSITIVE_INFINITY) break;
       const block = blocks[winner] as Block;
-      if (asOf !== undefined && !isPutAt(block, row, asOf)) break;
+      if (asOf !== undefined && !block.isPutAt(row, asOf)) break;
       rows[winner] = row + 1;
       numbers[winner] = lanes.numberAt(winner, row + 1);
       let best = winner;
@@ -366,8 +366,4 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     });
     return blocked;
   }
-}
-
-function isPutAt(block: Block, row: number, asOf: number): boolean {
-  return block.kindAt(row) === PUT && block.timestampAt(row) <= asOf && block.endAt(row) > asOf;
 }

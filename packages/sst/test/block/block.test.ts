@@ -1,0 +1,97 @@
+/** What scans ask of a decoded block: which rows can be taken as they are, and copies of them. */
+import { compareBytes } from '@clortho/base';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { Block } from '../../src/block/block.ts';
+import { BlockBuilder } from '../../src/block/block-builder.ts';
+import { decodeBlock } from '../../src/block/decode-block.ts';
+import { DELETE, MERGE, NEVER, PUT, type RowKind } from '../../src/row.ts';
+import { ByteSink } from '../../src/sink.ts';
+import { sectionOf } from '../support/section.ts';
+
+interface Row {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  readonly timestamp: number;
+  readonly end: number;
+  readonly kind: RowKind;
+}
+
+const rowOf = (kinds: readonly RowKind[], ends: readonly number[]): fc.Arbitrary<Row> =>
+  fc.record({
+    key: fc.array(fc.nat(1), { maxLength: 7 }).map((bytes) => Uint8Array.from(bytes)),
+    value: fc.uint8Array({ maxLength: 60 }),
+    timestamp: fc.integer({ min: 1, max: 4 }),
+    end: fc.constantFrom(...ends),
+    kind: fc.constantFrom(...kinds),
+  });
+
+const order = (left: Row, right: Row): number =>
+  compareBytes(left.key, right.key) || right.timestamp - left.timestamp;
+
+/** Blocks whose kinds and ends are constant or not, each on its own. */
+const rowsArbitrary = fc
+  .tuple(
+    fc.constantFrom<RowKind[]>([PUT], [MERGE], [PUT, PUT, DELETE, MERGE]),
+    fc.constantFrom([NEVER], [5], [NEVER, 5, 6]),
+  )
+  .chain(([kinds, ends]) =>
+    fc.uniqueArray(rowOf(kinds, ends), { minLength: 1, comparator: (a, b) => order(a, b) === 0 }),
+  )
+  .map((rows) => rows.toSorted(order));
+
+function blockOf(rows: readonly Row[]): Block {
+  const builder = new BlockBuilder();
+  for (const { key, timestamp, end, kind, value } of rows)
+    builder.push(key, 0, key.length, timestamp, end, kind, value, 0, value.length);
+  const sink = new ByteSink();
+  builder.encode(sink);
+  return decodeBlock(sectionOf(sink.view().slice()), undefined);
+}
+
+it('lone puts are visible puts that no version follows; of puts of distinct keys without an end, all of them', () => {
+  const times = fc.constantFrom(0, 2, 4, 5, NEVER);
+  fc.assert(
+    fc.property(rowsArbitrary, times, fc.nat(), fc.nat(), (rows, asOf, one, other) => {
+      const from = one % rows.length;
+      const end = other % (rows.length + 1);
+      const isAlone = ({ key }: Row, row: number): boolean =>
+        row + 1 === rows.length || compareBytes(key, (rows[row + 1] as Row).key) !== 0;
+      const isVisible = (row: Row): boolean =>
+        row.kind === PUT && row.timestamp <= asOf && (row.end === NEVER || row.end > asOf);
+      let most = from;
+      while (most < end && isVisible(rows[most] as Row) && isAlone(rows[most] as Row, most)) most += 1;
+      const to = blockOf(rows).lonePutsEnd(from, end, asOf);
+      const isPlain = rows.every((row, at) => row.kind === PUT && row.end === NEVER && isAlone(row, at));
+      expect(to).toBeGreaterThanOrEqual(isPlain ? most : from);
+      expect(to).toBeLessThanOrEqual(most);
+    }),
+    { numRuns: 3000 },
+  );
+});
+
+it('rows are copied behind those that are there', () => {
+  fc.assert(
+    fc.property(rowsArbitrary, fc.nat(), (rows, place) => {
+      const cut = place % rows.length;
+      const turned = [...rows.slice(cut), ...rows.slice(0, cut)];
+      const columns = {
+        keyBytes: new Uint8Array(rows.reduce((sum, { key }) => sum + key.length, 0)),
+        keyStarts: new Uint32Array(rows.length + 1),
+        valueBytes: new Uint8Array(rows.reduce((sum, { value }) => sum + value.length, 0)),
+        valueStarts: new Uint32Array(rows.length + 1),
+        timestamps: new Float64Array(rows.length),
+      };
+      const block = blockOf(rows);
+      block.copyRows(cut, rows.length, columns, 0);
+      block.copyRows(0, cut, columns, rows.length - cut);
+      for (const [row, { key, value, timestamp }] of turned.entries()) {
+        expect(columns.keyBytes.subarray(columns.keyStarts[row], columns.keyStarts[row + 1])).toEqual(key);
+        expect(columns.valueBytes.subarray(columns.valueStarts[row], columns.valueStarts[row + 1])).toEqual(
+          value,
+        );
+        expect(columns.timestamps[row]).toBe(timestamp);
+      }
+    }),
+  );
+});
