@@ -40,6 +40,19 @@ describe('what is known of rows', () => {
     await store.close();
   });
 
+  it('does not answer below the horizon', async () => {
+    const store = await open('memory:', quiet);
+    await store.put('k', 'at 10', { timestamp: 10 });
+    await store.put('other', 'x', { timestamp: 30 });
+    expect(text(await store.get('k'))).toBe('at 10');
+    await store.truncateHistory(20);
+    expect(await hitsWhile(store, () => store.get('k', { asOf: 20 }))).toBe(1);
+    const truncated = { code: 'CLORTHO_HISTORY_TRUNCATED' };
+    await expect(store.get('k', { asOf: 19 })).rejects.toMatchObject(truncated);
+    await expect(store.getMany(['k'], { asOf: 19 })).rejects.toMatchObject(truncated);
+    await store.close();
+  });
+
   it('makes room only for rows that are read again', async () => {
     const store = await open('memory:', { ...quiet, cacheBytes: 2 ** 19 });
     const keys = Array.from({ length: 5000 }, (_, row) => `k${row}`);

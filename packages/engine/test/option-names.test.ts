@@ -86,6 +86,13 @@ it('a URL may be one, and nothing else than text', async () => {
     expect(await codeOf(() => open(url as never))).toBe('CLORTHO_INVALID');
 });
 
+it('the options of a read are an object, and a misspelt one is found among usual ones', async () => {
+  const store = await open('memory:', quiet);
+  for (const options of [null, 5, 'asOf', { famly: 'x', signal: undefined }, { asOf: undefined, asof: 5 }])
+    expect(await codeOf(() => store.get('k', options as never))).toBe('CLORTHO_INVALID');
+  await store.close();
+});
+
 it('keys are an array', async () => {
   const store = await open('memory:', quiet);
   expect(await codeOf(() => store.getMany('abc' as never))).toBe('CLORTHO_INVALID');

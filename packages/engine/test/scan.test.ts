@@ -169,3 +169,17 @@ describe('scans of random stores', () => {
     );
   });
 });
+
+it('a scan below the horizon of a later shard fails before its first row', async () => {
+  const families = { default: { retention: { keepMs: 1 } } };
+  const store = await open('memory:', { ...quiet, time: 'external', shards: ['m'], families });
+  await store.write(
+    ['a', 'z'].map((key) => ({ type: 'put', key, value: 'old' })),
+    { timestamp: 10 },
+  );
+  await store.put('z', 'new', { timestamp: 10_000 });
+  await store.compact();
+  expect(await rowsOf(store.scan({ asOf: 10, lt: 'm' }))).toEqual(['a=old']);
+  expect(await codeOf(() => store.scan({ asOf: 10 }).next())).toBe('CLORTHO_HISTORY_TRUNCATED');
+  await store.close();
+});

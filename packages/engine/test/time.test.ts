@@ -63,6 +63,16 @@ describe('clock time', () => {
     await store.close();
   });
 
+  it('judges whether a time has come when the read is called', async () => {
+    const clock = newClock();
+    const store = await open('memory:', { ...quiet, clock });
+    const asOf = START + 1000;
+    const codes = [codeOf(() => store.get('k', { asOf })), codeOf(() => store.getMany(['k'], { asOf }))];
+    clock.shiftNow(2000);
+    expect(await Promise.all(codes)).toEqual(['CLORTHO_INVALID', 'CLORTHO_INVALID']);
+    await store.close();
+  });
+
   it('refuses what is no timestamp, in every call that takes one', async () => {
     const store = await open('memory:', { ...quiet, clock: newClock() });
     for (const bad of [

@@ -2,6 +2,7 @@
 import type { Mutant } from '../commit/mutants/mutant.ts';
 
 const SHARD_CURSOR = 'engine/dist/read/shard-cursor.js';
+const SCAN_SHARD = 'engine/dist/read/scan-shard.js';
 const LOOKUP = 'engine/dist/read/lookup.js';
 const TIME_OF_READ = 'engine/dist/read/time-of-read.js';
 const OWN_TIME =
@@ -68,7 +69,7 @@ export const PAST_MUTANTS: readonly Mutant[] = [
       {
         file: TIME_OF_READ,
         find: 'ReadTime(asOf, asOf, asOf',
-        replace: 'ReadTime(asOf, head.upper, asOf',
+        replace: 'ReadTime(asOf, state.head.upper, asOf',
       },
     ],
     runsMax: 400,
@@ -76,6 +77,11 @@ export const PAST_MUTANTS: readonly Mutant[] = [
   {
     name: 'a time below the horizon is read',
     edits: [{ file: TIME_OF_READ, find: 'if (asOf < horizon)', replace: 'if (false)' }],
+    runsMax: 400,
+  },
+  {
+    name: 'a scan of the past takes all puts that have no end',
+    edits: [{ file: SCAN_SHARD, find: 'target.time.latest ? NEVER : target.time.asOf', replace: 'NEVER' }],
     runsMax: 400,
   },
   {

@@ -174,6 +174,17 @@ export function checkNames(options: object, kind: Kind): void {
   for (const name in options) if (!KNOWN[kind].has(name)) refuse(name, kind);
 }
 
+/**
+ * As {@link checkNames} of a read. To look a name up takes a tenth of a read that memory answers: the usual ones are told by comparing.
+ *
+ * @throws {ClorthoError} `CLORTHO_INVALID`.
+ */
+export function checkReadNames(options: ReadOptions): void {
+  let isUsual = typeof options === 'object' && options !== null;
+  for (const name in options) isUsual &&= name === 'asOf' || name === 'family' || name === 'signal';
+  if (!isUsual) checkNames(options, 'read');
+}
+
 function refuse(name: string, kind: Kind): void {
   const known = [...KNOWN[kind]];
   const meant = known.find((each) => each.toLowerCase() === name.toLowerCase());

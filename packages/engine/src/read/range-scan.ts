@@ -28,7 +28,7 @@ import type { Family } from '../catalog/family.ts';
 import { finishesWithin } from '../finishes-within.ts';
 import { checkOrder } from '../input/range.ts';
 import type { TimeMode } from '../options.ts';
-import { positionsWithin, type StoreView, shardInterval } from '../view/store-view.ts';
+import { positionsOf, type StoreView, shardInterval } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
 import { ChunkBuilder } from './chunk-builder.ts';
@@ -37,7 +37,7 @@ import { matchingRows } from './matching-rows.ts';
 import { ReadTime } from './read-time.ts';
 import type { ScanChunk, ScanUnit } from './scan-chunk.ts';
 import { HIDDEN_KEYS_MAX, ShardScan } from './scan-shard.ts';
-import { latestTime, nowOf, pastTime } from './time-of-read.ts';
+import { checkHorizon, latestTime, nowOf, pastTime, timeOf } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 
 /** The keys and values of a chunk take about as much at most, unless a single row takes more. */
@@ -100,7 +100,8 @@ export class RangeScan {
   /** The view that the scan began on, and {@link ScanStart.timestamp}. */
   readonly #first: StoreView;
   readonly #timestamp: number | undefined;
-  readonly #times: readonly ReadTime[];
+  /** See {@link nowOf}. */
+  readonly #now: number;
   readonly #report = new ReadCounts();
   readonly #rows = new ChunkBuilder();
   readonly #unit: ScanUnit;
@@ -138,14 +139,11 @@ export class RangeScan {
     this.#unit = unit;
     this.#first = view;
     this.#timestamp = timestamp;
-    const [first, last] = positionsWithin(view, range);
-    const now = nowOf(family, time, clock);
-    this.#times = view.shards.map((state, position) =>
-      // What is not read may have lost more of its history.
-      timestamp === undefined || position < first || position > last
-        ? latestTime(state, now)
-        : pastTime(state, family, timestamp),
-    );
+    this.#now = nowOf(family, time, clock);
+    // Fails before the first row; a shard that is not read may have lost more of its history.
+    if (timestamp !== undefined)
+      for (const position of positionsOf(view, range))
+        checkHorizon(view.shards[position] as ShardState, family, timestamp);
     this.#view = view;
     this.#rest = range;
     this.#left = limit ?? Number.POSITIVE_INFINITY;
@@ -157,7 +155,7 @@ export class RangeScan {
    * has failed.
    */
   next(): ScanChunk | undefined | Promise<ScanChunk | undefined> {
-    const turn = this.#context.turns.goOn(this.#rowsMax);
+    const turn = this.#context.turns.goOn(Math.min(this.#rowsMax, this.#left));
     if (this.#options.prune !== undefined || this.#loading !== undefined || turn !== undefined)
       return this.#nextSlowly();
     try {
@@ -367,15 +365,20 @@ export class RangeScan {
     );
   }
 
+  /** Returns the time at which a shard of the first view is read. */
+  #firstTimeOf(position: number): ReadTime {
+    return timeOf(this.#first.shards[position] as ShardState, this.#family, this.#timestamp, this.#now);
+  }
+
   /** In a later view, a shard is read at the time of the one that held its keys at first. */
   #timeOf(position: number): ReadTime {
     const first = this.#first;
     const timestamp = this.#timestamp;
     const view = this.#view;
-    if (view === first) return this.#times[position] as ReadTime;
+    if (view === first) return this.#firstTimeOf(position);
     const origin = shardPosition(first.map, shardInterval(view, position).start);
     const settled = timestamp ?? settledTimestamp((first.shards[origin] as ShardState).head);
-    const { expiryAt } = this.#times[origin] as ReadTime;
+    const { expiryAt } = this.#firstTimeOf(origin);
     const state = view.shards[position] as ShardState;
     // Where nothing was committed since, the newest state is what was asked for, however much of the history went meanwhile.
     const isNewest = timestamp === undefined && state.head.upper <= settled;

@@ -26,10 +26,18 @@ import {
 } from '@clortho/manifest';
 import { BLOCKED, NEVER, ROW } from '@clortho/sst';
 import { abortable } from '../abortable.ts';
-import type { Bytes, HistoryEntry, HistoryOptions, OwnBytes, ReadOptions, ScanOptions } from '../api.ts';
+import type {
+  Bytes,
+  HistoryEntry,
+  HistoryOptions,
+  OwnBytes,
+  ReadOptions,
+  ScanOptions,
+  Timestamp,
+} from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { allKeyBytes, keyBytes } from '../input/bytes.ts';
-import { checkNames } from '../input/known-options.ts';
+import { checkReadNames } from '../input/known-options.ts';
 import { keyIntervalOf } from '../input/range.ts';
 import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
@@ -45,7 +53,7 @@ import { readHistory } from './read-history.ts';
 import type { ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
 import { Scan, type ScanObserver } from './scan.ts';
-import { checkedAsOf, latestTime, nowOf, pastTime, truncated } from './time-of-read.ts';
+import { checkedAsOf, checkHorizon, latestTime, nowOf, timeOf, truncated } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
 
@@ -123,7 +131,7 @@ export class Reader {
    * call returns.
    */
   get(key: Bytes, options: ReadOptions): OwnBytes | undefined | Promise<OwnBytes | undefined> {
-    if (options !== NO_OPTIONS) checkNames(options, 'read');
+    if (options !== NO_OPTIONS) checkReadNames(options);
     throwIfAborted(options.signal);
     const bytes = keyBytes(key);
     const family = this.#context.family(options.family);
@@ -180,7 +188,7 @@ export class Reader {
   /** Returns the newest value if memory can answer, else NOT_RESIDENT. */
   peek(key: Bytes, familyName: string | undefined): Peeked {
     if (this.#context.turns.refreshed !== undefined) return NOT_RESIDENT;
-    return this.#findNewest(keyBytes(key), this.#context.family(familyName));
+    return this.#find(keyBytes(key), this.#context.family(familyName), NO_OPTIONS);
   }
 
   /**
@@ -191,7 +199,7 @@ export class Reader {
     keys: readonly Bytes[],
     options: ReadOptions,
   ): (OwnBytes | undefined)[] | Promise<(OwnBytes | undefined)[]> {
-    if (options !== NO_OPTIONS) checkNames(options, 'read');
+    if (options !== NO_OPTIONS) checkReadNames(options);
     throwIfAborted(options.signal);
     const family = this.#context.family(options.family);
     const all = allKeyBytes(keys);
@@ -202,7 +210,7 @@ export class Reader {
     const values = new Array<OwnBytes | undefined>(all.length);
     const now = this.#nowOf(family);
     for (const [index, key] of all.entries()) {
-      const found = this.#peekAt(start, family, key, now);
+      const found = this.#peekAt(stateOf(start.view, key), family, key, start.timestamp, now);
       if (found === NOT_RESIDENT) return this.#loadMany(all.map(copyOf), family, ownedRead(options));
       values[index] = found;
     }
@@ -260,31 +268,31 @@ export class Reader {
   }
 
   /** Returns what `get` would if memory can answer, else NOT_RESIDENT. */
-  #find(key: Uint8Array, family: Family, options: ReadOptions): Peeked {
-    if (options.asOf === undefined && options.atLeast === undefined) return this.#findNewest(key, family);
-    const start = this.#startNow(options, key);
-    return start === undefined ? NOT_RESIDENT : this.#peekAt(start, family, key, this.#nowOf(family));
-  }
-
-  /** The read that is made most: what is known is told without anything being allocated but the value. */
-  #findNewest(key: Uint8Array, family: Family): Peeked {
-    const { source, known } = this.#context;
-    const state = stateOf(source.view(), key);
-    const hash = this.#hash;
-    hashBytes(key, 0, key.length, hash);
-    const value = known.get(family, filesOf(state, family), state.head.upper, key, hash);
-    if (value !== undefined) return value ?? undefined;
-    return this.#peek(this.#target(state, family, latestTime(state, this.#nowOf(family))), key, hash);
-  }
-
-  #peekAt({ view, timestamp }: ScanStart, family: Family, key: Uint8Array, now: number): Peeked {
+  #find(key: Uint8Array, family: Family, { asOf, atLeast }: ReadOptions): Peeked {
+    if (atLeast !== undefined) return NOT_RESIDENT;
+    const view = this.#context.source.view();
     const state = stateOf(view, key);
-    const time = timeOf(state, family, timestamp, now);
+    const now = this.#nowOf(family);
+    if (asOf === undefined) return this.#peekAt(state, family, key, undefined, now);
+    const timestamp = this.#timestampNow(asOf, view);
+    if (timestamp === undefined || timestamp > settledTimestamp(state.head)) return NOT_RESIDENT;
+    return this.#peekAt(state, family, key, timestamp, now);
+  }
+
+  /** The read that is made most, as of a settled time or of the newest state: what is known is told without anything being allocated but the value. */
+  #peekAt(state: ShardState, family: Family, key: Uint8Array, asOf: number | undefined, now: number): Peeked {
+    if (asOf !== undefined) checkHorizon(state, family, asOf);
     const hash = this.#hash;
     hashBytes(key, 0, key.length, hash);
-    const value = this.#context.known.get(family, filesOf(state, family), time.asOf, key, hash);
+    const value = this.#context.known.get(
+      family,
+      filesOf(state, family),
+      asOf ?? state.head.upper,
+      key,
+      hash,
+    );
     if (value !== undefined) return value ?? undefined;
-    return this.#peek(this.#target(state, family, time), key, hash);
+    return this.#peek(this.#target(state, family, timeOf(state, family, asOf, now)), key, hash);
   }
 
   #peek(target: LookupTarget, key: Uint8Array, hash: Hash64): Peeked {
@@ -364,7 +372,7 @@ export class Reader {
       await overlapping(keys.length, GETS_IN_FLIGHT_MAX, (index) => {
         throwIfAborted(options.signal);
         const key = keys[index] as Uint8Array;
-        const found = this.#peekAt(asOf, family, key, now);
+        const found = this.#peekAt(stateOf(asOf.view, key), family, key, asOf.timestamp, now);
         if (found === NOT_RESIDENT) return load(index, key);
         values[index] = found;
         return turns.goOn(1);
@@ -400,19 +408,21 @@ export class Reader {
     return nowOf(family, this.#context.time, this.#context.clock);
   }
 
-  /** Returns the view and time of a read of one key, of several, or of an interval, if that takes no request. */
-  #startNow({ asOf, atLeast }: ReadOptions, read: Uint8Array | KeysRead): ScanStart | undefined {
-    const { time, clock, source, turns } = this.#context;
+  /** Returns the view and time of a read of several keys or of an interval, if that takes no request. */
+  #startNow({ asOf, atLeast }: ReadOptions, read: KeysRead): ScanStart | undefined {
+    const { source, turns } = this.#context;
     if (atLeast !== undefined || turns.refreshed !== undefined) return undefined;
     const view = source.view();
     if (asOf === undefined) return { view, timestamp: undefined };
-    if (time === 'external' && isBeyond(view, asOf)) return undefined;
-    const timestamp = checkedAsOf(asOf, view, time, clock);
-    const isSettled =
-      read instanceof Uint8Array
-        ? timestamp <= settledTimestamp(stateOf(view, read).head)
-        : isSettledIn(view, timestamp, read);
-    return isSettled ? { view, timestamp } : undefined;
+    const timestamp = this.#timestampNow(asOf, view);
+    return timestamp !== undefined && isSettledIn(view, timestamp, read) ? { view, timestamp } : undefined;
+  }
+
+  /** Returns the checked timestamp of an `asOf`, unless it takes a newer view to judge it. */
+  #timestampNow(asOf: Timestamp, view: StoreView): number | undefined {
+    const { time, clock, turns } = this.#context;
+    if (turns.refreshed !== undefined || (time === 'external' && isBeyond(view, asOf))) return undefined;
+    return checkedAsOf(asOf, view, time, clock);
   }
 
   async #viewFor(options: Pick<ReadOptions, 'atLeast' | 'signal'>): Promise<StoreView> {
@@ -484,10 +494,6 @@ function isBeyond(view: StoreView, asOf: ReadOptions['asOf']): boolean {
   if (asOf === undefined) return false;
   const timestamp = timestampOf(asOf, 'asOf');
   return view.shards.every((state) => settledTimestamp(state.head) < timestamp);
-}
-
-function timeOf(state: ShardState, family: Family, asOf: number | undefined, now: number): ReadTime {
-  return asOf === undefined ? latestTime(state, now) : pastTime(state, family, asOf);
 }
 
 function stateOf(view: StoreView, key: Uint8Array): ShardState {

@@ -69,10 +69,24 @@ export function latestTime({ head }: ShardState, now: number): ReadTime {
  *
  * @throws {ClorthoError} `CLORTHO_HISTORY_TRUNCATED` if it lies below the family's horizon.
  */
-export function pastTime({ head }: ShardState, family: Family, asOf: number): ReadTime {
+export function pastTime(state: ShardState, family: Family, asOf: number): ReadTime {
+  checkHorizon(state, family, asOf);
+  return new ReadTime(asOf, asOf, asOf >= state.head.upper);
+}
+
+/**
+ * Throws if a shard cannot be read at a time any more.
+ *
+ * @throws {ClorthoError} `CLORTHO_HISTORY_TRUNCATED` if it lies below the family's horizon.
+ */
+export function checkHorizon({ head }: ShardState, family: Family, asOf: number): void {
   const horizon = horizonOf(head, family.record.number);
   if (asOf < horizon) throw truncated(family, 'asOf', asOf, horizon);
-  return new ReadTime(asOf, asOf, asOf >= head.upper);
+}
+
+/** Returns the time of a read of a shard: {@link pastTime}, and throws as that does; {@link latestTime} where there is no `asOf`. */
+export function timeOf(state: ShardState, family: Family, asOf: number | undefined, now: number): ReadTime {
+  return asOf === undefined ? latestTime(state, now) : pastTime(state, family, asOf);
 }
 
 /** Returns the error for a read below the horizon. */

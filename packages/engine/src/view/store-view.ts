@@ -38,11 +38,13 @@ export function editsSince(before: ShardState, { head }: ShardState): readonly E
 
 /** Returns the keys of the shard at a position of the map. */
 export function shardInterval({ map }: Pick<StoreView, 'map'>, position: number): KeyInterval {
-  return keyInterval(map.splits[position - 1] ?? EMPTY_BYTES, map.splits[position]);
+  // Not `splits[-1]`: that is looked up as a name, and takes as long as a search in a block.
+  const start = position > 0 ? (map.splits[position - 1] as Uint8Array) : EMPTY_BYTES;
+  return keyInterval(start, map.splits[position]);
 }
 
 /** Returns the positions of the first and of the last shard that have keys of an interval; of an empty one, where it starts. */
-export function positionsWithin(
+function positionsWithin(
   { map }: Pick<StoreView, 'map'>,
   { start, end }: KeyInterval,
 ): readonly [first: number, last: number] {
