@@ -127,6 +127,12 @@ export const PEERS: readonly Peer[] = [
     persistent: true,
     driver: async () => (await import('./kernels/hashed-reads.ts')).openHashedReads,
   },
+  {
+    name: 'searched-scans',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/searched-scans.ts')).openSearchedScans,
+  },
 ];
 
 /** Returns the peer of that name. */
