@@ -7,7 +7,8 @@ import type { PruneReport, ScanRow } from '../api.ts';
 import type { RangeScan } from './range-scan.ts';
 import type { ScanChunk, ScanUnit } from './scan-chunk.ts';
 
-type Next = IteratorResult<ScanRow, undefined>;
+type Done = IteratorReturnResult<undefined>;
+type Next<T> = IteratorResult<T, undefined>;
 
 /** Looks on while a scan gathers its rows. */
 export interface ScanObserver {
@@ -56,7 +57,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   }
 
   /** Returns the next row. */
-  next(): Promise<IteratorResult<ScanRow, undefined>> {
+  next(): Promise<Next<ScanRow>> {
     // No closure in here: its scope would be allocated for every row, whether it is made or not.
     const chunk = this.#chunk;
     if (chunk === undefined || this.#row === chunk.length || this.#pending !== undefined)
@@ -79,32 +80,16 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     if (this.#source !== undefined || this.#ended || this.#pending !== undefined || this.#unit === 'chunks')
       throw readTwice();
     this.#unit = 'chunks';
-    const chunks = this.#chunks();
-    const leave = chunks.return.bind(chunks);
-    const fail = chunks.throw.bind(chunks);
-    // A generator that has not begun ends without its `finally`.
-    chunks.return = async () => {
-      const left = await leave();
-      await this.return();
-      return left;
-    };
-    chunks.throw = async (reason: unknown) => {
-      try {
-        return await fail(reason);
-      } finally {
-        await this.#queued(async () => this.#end(reason));
-      }
-    };
-    return chunks;
+    return new Chunks(this, () => this.#queued(() => this.#nextOf((chunk) => chunk)));
   }
 
   /** Ends the scan. */
-  return(): Promise<IteratorResult<ScanRow, undefined>> {
+  return(): Promise<Done> {
     return this.#queued(async () => this.#finish());
   }
 
   /** Ends the scan with an error. */
-  throw(error: unknown): Promise<IteratorResult<ScanRow, undefined>> {
+  throw(error: unknown): Promise<Done> {
     return this.#queued(() => this.#fail(error));
   }
 
@@ -115,22 +100,6 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   /** Ends the scan. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.return();
-  }
-
-  async *#chunks(): AsyncGenerator<ScanChunk, void, undefined> {
-    try {
-      for (;;) {
-        const chunk = await this.#queued(async () => this.#nextChunk());
-        if (chunk === undefined) return;
-        this.#check();
-        yield chunk;
-      }
-    } catch (error) {
-      await this.#end(error);
-      throw error;
-    } finally {
-      await this.#end();
-    }
   }
 
   /** Runs `work` after the calls that were made before, as generators do; it fails by a promise only. */
@@ -152,31 +121,44 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     if (isLast()) this.#pending = undefined;
   }
 
-  #nextInTurn(): Promise<Next> {
+  #nextInTurn(): Promise<Next<ScanRow>> {
     if (this.#unit === 'chunks' && !this.#ended) return Promise.reject(readTwice());
     return this.#queued(() => this.#nextRow());
   }
 
-  #nextRow(): Next | Promise<Next> {
+  #nextRow(): Next<ScanRow> | Promise<Next<ScanRow>> {
     try {
       if (!this.#ended) this.#check();
       if (this.#chunk !== undefined && this.#row < this.#chunk.length)
         return { value: this.#chunk.row(this.#row++), done: false };
-      this.#chunk = undefined;
+    } catch (error) {
+      return this.#fail(error);
+    }
+    this.#chunk = undefined;
+    return this.#nextOf((chunk) => this.#firstRow(chunk));
+  }
+
+  /** Returns what `take` makes of the next chunk, or ends the scan: at once where memory can answer. */
+  #nextOf<T>(take: (chunk: ScanChunk) => T): Next<T> | Promise<Next<T>> {
+    try {
       const next = this.#nextChunk();
-      if (!(next instanceof Promise)) return this.#firstRow(next);
-      return next.then((chunk) => this.#firstRow(chunk)).catch((error: unknown) => this.#fail(error));
+      if (!(next instanceof Promise)) return this.#handOut(next, take);
+      return next.then((chunk) => this.#handOut(chunk, take)).catch((error: unknown) => this.#fail(error));
     } catch (error) {
       return this.#fail(error);
     }
   }
 
-  #firstRow(chunk: ScanChunk | undefined): Next | Promise<Next> {
+  #handOut<T>(chunk: ScanChunk | undefined, take: (chunk: ScanChunk) => T): Next<T> | Promise<Done> {
     if (chunk === undefined) return this.#finish();
     this.#check();
+    return { value: take(chunk), done: false };
+  }
+
+  #firstRow(chunk: ScanChunk): ScanRow {
     this.#chunk = chunk;
     this.#row = 1;
-    return { value: chunk.row(0), done: false };
+    return chunk.row(0);
   }
 
   #nextChunk(): ReturnType<RangeScan['next']> {
@@ -191,8 +173,8 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     return source.next();
   }
 
-  #finish(): Next | Promise<Next> {
-    const done: Next = { value: undefined, done: true };
+  #finish(): Done | Promise<Done> {
+    const done: Done = { value: undefined, done: true };
     return this.#end()?.then(() => done) ?? done;
   }
 
@@ -214,6 +196,33 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   #tellEnd(error: unknown): void {
     this.#observer?.end(error);
     this.#onEnd(this.#source?.report);
+  }
+}
+
+/** The chunks of a scan. No generator: that makes several promises for each, and would not end the scan if it is left before it began. */
+class Chunks implements AsyncGenerator<ScanChunk, void, undefined> {
+  readonly next: () => Promise<Next<ScanChunk>>;
+  readonly #scan: Scan;
+
+  constructor(scan: Scan, next: Chunks['next']) {
+    this.#scan = scan;
+    this.next = next;
+  }
+
+  return(): Promise<Done> {
+    return this.#scan.return();
+  }
+
+  throw(error: unknown): Promise<Done> {
+    return this.#scan.throw(error);
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.return();
   }
 }
 
