@@ -25,7 +25,7 @@ export const BEST = 'best peer';
 const CACHE_MIB = 256 + 64;
 const RSS_MIB_BESIDE_CACHE = 150;
 const STALL_MS_MOST = 10;
-const READS = ['get', 'get-sync', 'missing', 'missing-sync', 'get-many', 'scan', 'scan-50'];
+const READS = ['get', 'get-sync', 'missing', 'missing-sync', 'get-many', 'scan', 'scan-50', 'scan-50-chunks'];
 const COMMITS = ['durable-8', 'durable-1'];
 const MIXED = ['ycsb-a', 'ycsb-b', 'ycsb-c', 'ycsb-d', 'ycsb-e', 'ycsb-f', 'p99-beside'];
 
@@ -46,6 +46,7 @@ export const BARS: readonly Bar[] = [
   { workload: 'scan', against: 'lmdb', least: 1.5 },
   { workload: 'scan-chunks', against: 'memory-level', least: 2 },
   { workload: 'scan-50', against: 'lmdb', least: 3 },
+  { workload: 'scan-50-chunks', against: 'lmdb', least: 3 },
   { workload: 'ycsb-a', against: BEST, least: 2 },
   { workload: 'ycsb-b', against: BEST, least: 2 },
   { workload: 'p99-beside', against: CLORTHO, to: 'p99-idle', most: 3 },

@@ -59,6 +59,8 @@ export interface Driver {
   scanChunks?(look: Look): Promise<void>;
   /** Visits `count` rows from `key` on. */
   scanFrom(key: Key, count: number, visit: Visit): Promise<void>;
+  /** The same by chunks, where {@link scanFrom} goes row by row and that is another way. */
+  scanChunksFrom?(key: Key, count: number, visit: Visit): Promise<void>;
   /** Frees the space of what was replaced, where a store does that only when it is told to. */
   reclaim?(): Promise<void>;
   /** Reads the past. */

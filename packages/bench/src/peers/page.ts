@@ -22,6 +22,8 @@ const ABOUT = [
     'round by round, after a warm-up. Keys have 16 bytes, values 100, half of them noise; batches have 1,000 rows; stores that ' +
     'take a figure have 256 MiB for blocks. Every answer is checked: a value belongs to its key, a scan has all rows. Point ' +
     'reads ask for 65,536 keys, drawn from all, again and again, and scans of 50 begin at them. Figures are medians of the rounds.',
+  'Scans of 50 give every row to the caller as a key and a value. Clortho does that in two lines, row by row and in chunks; the ' +
+    'others have their fastest call in both, which is a batch or a synchronous iterator.',
   'What is durable: LevelDB and RocksDB with `sync`, SQLite with `synchronous = FULL`, LMDB once `flushed` resolves, ' +
     'rocksdb-native by a flush of its memory table, because it has no synchronous write. SlateDB never synchronises files ' +
     'in a folder: its durable writes are not. Clortho is durable in every line, also where the others are not.',

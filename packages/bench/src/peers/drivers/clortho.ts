@@ -50,6 +50,10 @@ export function driverOf(store: Store): Driver {
     async scanFrom(from, count, visit) {
       for await (const { key, value } of store.scan({ gte: from, limit: count })) visit(key, value);
     },
+    async scanChunksFrom(from, count, visit) {
+      for await (const chunk of store.scan({ gte: from, limit: count }).chunks())
+        for (let row = 0; row < chunk.length; row += 1) visit(chunk.key(row), chunk.value(row));
+    },
     async reclaim() {
       // An object goes at the second pass after it lost its last reference.
       await store.gc();

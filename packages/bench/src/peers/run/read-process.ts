@@ -49,6 +49,19 @@ function worksOf(driver: Driver, entries: number, seed: number): Readonly<Record
   const getSync = driver.getSync?.bind(driver);
   const starts = numbers.map((number) => Math.min(number, Math.max(0, entries - SHORT_SCAN_ROWS)));
   const startKeys = Array.from(starts, (number) => keyOfNumber(number, driver.keys));
+  const scanFrom = driver.scanFrom.bind(driver);
+  const shortScans =
+    (scan: Driver['scanFrom']): Work =>
+    (seconds) =>
+      callFor(1, seconds, async (call) => {
+        let rows = 0;
+        const number = starts[call % POOL] as number;
+        await scan(keyAt(startKeys, call), SHORT_SCAN_ROWS, (_, value) => {
+          checkValue(value, number + rows);
+          rows += 1;
+        });
+        if (rows !== Math.min(SHORT_SCAN_ROWS, entries)) throw new Error(`a scan gave ${rows} rows`);
+      });
   return {
     get: (seconds) =>
       callFor(
@@ -75,16 +88,8 @@ function worksOf(driver: Driver, entries: number, seed: number): Readonly<Record
     },
     scan: (seconds) => repeatFor(seconds, () => scanAll(driver, entries)),
     'scan-chunks': (seconds) => repeatFor(seconds, () => lookAtAll(driver, entries)),
-    'scan-50': (seconds) =>
-      callFor(1, seconds, async (call) => {
-        let rows = 0;
-        const number = starts[call % POOL] as number;
-        await driver.scanFrom(keyAt(startKeys, call), SHORT_SCAN_ROWS, (_, value) => {
-          checkValue(value, number + rows);
-          rows += 1;
-        });
-        if (rows !== Math.min(SHORT_SCAN_ROWS, entries)) throw new Error(`a scan gave ${rows} rows`);
-      }),
+    'scan-50': shortScans(scanFrom),
+    'scan-50-chunks': shortScans(driver.scanChunksFrom?.bind(driver) ?? scanFrom),
   };
 }
 
