@@ -183,3 +183,12 @@ it('a scan below the horizon of a later shard fails before its first row', async
   expect(await codeOf(() => store.scan({ asOf: 10 }).next())).toBe('CLORTHO_HISTORY_TRUNCATED');
   await store.close();
 });
+
+it('a limit that is no whole number is reached by the next one', async () => {
+  const store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
+  await store.write(KEYS.map((key) => ({ type: 'put', key, value: 'v' })));
+  await store.compact();
+  expect(await keysOf(store, { limit: 1.5 })).toEqual(KEYS.slice(0, 2));
+  expect(await keysOf(store, { limit: 0.1 })).toEqual(KEYS.slice(0, 1));
+  await store.close();
+});

@@ -130,7 +130,7 @@ export class RangeScan {
     unit: ScanUnit,
   ) {
     checkOrder(options);
-    const { limit } = options;
+    const limit = options.limit === undefined ? undefined : Math.ceil(options.limit);
     const { time, clock } = context;
     const { timestamp, view } = start;
     this.#context = context;
