@@ -68,7 +68,7 @@ import type { FamilyOptions, OpenOptions } from './options.ts';
 import { KnownRows } from './read/known-rows.ts';
 import { isLive, NO_OPTIONS, Reader, type ReaderContext, readerAt } from './read/reader.ts';
 import type { NOT_RESIDENT } from './read/run-lookup.ts';
-import type { Scan } from './read/scan.ts';
+import type { ReadCheck, Scan } from './read/scan.ts';
 import { checkedAsOf } from './read/time-of-read.ts';
 import { Turns } from './read/turns.ts';
 import { HeldReader } from './snapshot/held.ts';
@@ -324,8 +324,7 @@ export class Store {
 
   /** Yields the visible rows of a range in key order, all of one moment; its `chunks()`, as columns. */
   scan(options: ScanOptions = {}): Scan {
-    const { signal } = options;
-    return this.#reads.scan(ownedScan(options), () => this.#checkRead(signal));
+    return this.#reads.scan(ownedScan(options), this.#checkRead);
   }
 
   /**
@@ -346,8 +345,7 @@ export class Store {
 
   /** Yields the versions of a key, newest first, merges resolved. */
   history(key: Bytes, options: HistoryOptions = {}): AsyncGenerator<HistoryEntry> {
-    const { signal } = options;
-    return this.#reads.history(owned(key), ownedHistory(options), () => this.#checkRead(signal));
+    return this.#reads.history(owned(key), ownedHistory(options), this.#checkRead);
   }
 
   /**
@@ -615,10 +613,10 @@ export class Store {
     if (this.#closing !== undefined) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
   }
 
-  #checkRead(signal: AbortSignal | undefined): void {
+  readonly #checkRead: ReadCheck = (signal) => {
     this.#check();
     throwIfAborted(signal);
-  }
+  };
 
   #checkWritable(): void {
     this.#check();

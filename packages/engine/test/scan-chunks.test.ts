@@ -1,4 +1,5 @@
 /** Scans by rows and by chunks: what they hand out, whose it is, and that both are what point lookups find. */
+import { deepStrictEqual } from 'node:assert';
 import { getEventListeners } from 'node:events';
 import { compareBytes } from '@clortho/base';
 import fc from 'fast-check';
@@ -355,3 +356,29 @@ it('a key whose versions lie in two blocks of the only run is given once', async
   expect(shown(await collect(store.scan()))).toEqual(keys.map((key) => `${key}=${valueAt(3)}@3`));
   await store.close();
 });
+
+it('rows, and the results that they come in, are plain objects', async () => {
+  const store = await open('memory:', quiet);
+  const { timestamp } = await store.put(Uint8Array.of(1), Uint8Array.of(2));
+  const rows = store.scan();
+  const value = { key: Uint8Array.of(1), value: Uint8Array.of(2), timestamp };
+  deepStrictEqual(await rows.next(), { value, done: false });
+  deepStrictEqual(await rows.next(), { value: undefined, done: true });
+  await store.close();
+});
+
+it.each([false, true])(
+  'rows that wait to be taken keep few blocks of what they hide; reverse: %s',
+  async (reverse) => {
+    const [rows, hiddenBytes] = [100, 100_000];
+    const store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
+    for (const value of [new Uint8Array(hiddenBytes), 'small'])
+      await store.write(Array.from({ length: rows }, (_, row) => ({ type: 'put', key: keyOf(row), value })));
+    await collect(store.scan());
+    const lengths: number[] = [];
+    for await (const { length } of store.scan({ reverse, limit: rows }).chunks()) lengths.push(length);
+    expect(lengths.reduce((sum, length) => sum + length)).toBe(rows);
+    expect(Math.max(...lengths) * hiddenBytes).toBeLessThan(1.2e6);
+    await store.close();
+  },
+);

@@ -27,6 +27,7 @@ export function collectGroup(cursor: RowCursor, group: VersionGroup, step: Step,
   if (!group.begun) group.begin(cursor);
   for (; at === ROW; at = cursor.next()) {
     if (!group.holds(cursor)) return ROW;
+    group.bytesPassed += bytesOf(cursor);
     if (asOf !== undefined && (cursor.timestamp > asOf || isSettled(group))) continue;
     group.push(cursor);
   }
@@ -48,6 +49,7 @@ export function collectGroupBackward(
   if (!group.begun) group.begin(cursor);
   for (; at === ROW; at = cursor.previous()) {
     if (!group.holds(cursor)) break;
+    group.bytesPassed += bytesOf(cursor);
     if (asOf !== undefined) {
       if (cursor.timestamp > asOf) continue;
       // Whatever is below a version that is no operand can neither be seen nor be folded.
@@ -57,6 +59,10 @@ export function collectGroupBackward(
   }
   if (at !== BLOCKED) group.reverse();
   return at;
+}
+
+function bytesOf({ keyStart, keyEnd, valueStart, valueEnd }: RowCursor): number {
+  return keyEnd - keyStart + valueEnd - valueStart;
 }
 
 function isSettled(group: VersionGroup): boolean {

@@ -28,12 +28,15 @@ export class VersionGroup {
   readonly valueEnds: number[] = emptyArray();
   /** Tells whether a key was begun and not yet cleared, even if none of its versions was kept. */
   begun = false;
+  /** The keys and values of all versions that were come to since it was begun, also of those that were not kept. */
+  bytesPassed = 0;
 
   /** Forgets the key and its versions, and lets go of their blocks. */
   clear(): void {
     for (let index = 0; index < this.length; index += 1) this.valueBytes[index] = EMPTY_BYTES;
     this.length = 0;
     this.begun = false;
+    this.bytesPassed = 0;
     this.keyBytes = EMPTY_BYTES;
   }
 

@@ -7,7 +7,7 @@
 import type { Bytes, HistoryEntry, HistoryOptions, OwnBytes, ReadOptions, ScanOptions } from '../api.ts';
 import { DEFAULT_FAMILY } from '../catalog/record.ts';
 import type { Reader } from '../read/reader.ts';
-import type { Scan } from '../read/scan.ts';
+import type { ReadCheck, Scan } from '../read/scan.ts';
 import { type GetMessage, getChannel, type ScanMessage, scanChannel } from './channels.ts';
 import type { Metrics } from './metrics.ts';
 import { observedCall, observedRows } from './observed-call.ts';
@@ -50,13 +50,13 @@ export class ObservedReader {
   }
 
   /** See {@link Reader.scan}. */
-  scan(options: ScanOptions, check: () => void): Scan {
+  scan(options: ScanOptions, check: ReadCheck): Scan {
     if (!scanChannel.hasSubscribers) return this.#reader.scan(options, check);
     return this.#reader.scan(options, check, new ObservedScan(this.#metrics, options.family));
   }
 
   /** See {@link Reader.history}. */
-  history(key: Bytes, options: HistoryOptions, check: () => void): AsyncGenerator<HistoryEntry> {
+  history(key: Bytes, options: HistoryOptions, check: ReadCheck): AsyncGenerator<HistoryEntry> {
     const entries = this.#reader.history(key, options, check);
     if (!scanChannel.hasSubscribers) return entries;
     const { family = DEFAULT_FAMILY } = options;

@@ -1,7 +1,7 @@
 /** A scan that somebody listens to: what it gathers is timed and counted, and told once it has ended. */
 import { DEFAULT_FAMILY } from '../catalog/record.ts';
+import type { GatheredRows } from '../read/gathered-rows.ts';
 import type { ScanObserver } from '../read/scan.ts';
-import type { ScanChunk } from '../read/scan-chunk.ts';
 import { errorText, type ScanMessage, scanChannel } from './channels.ts';
 import type { Metrics } from './metrics.ts';
 
@@ -20,14 +20,14 @@ export class ObservedScan implements ScanObserver {
     this.#family = family;
   }
 
-  async watch(gather: () => Promise<ScanChunk | undefined>): Promise<ScanChunk | undefined> {
+  async watch(gather: () => Promise<GatheredRows | undefined>): Promise<GatheredRows | undefined> {
     const { clock } = this.#metrics;
     const began = clock.monotonic();
     try {
-      const chunk = await gather();
-      this.#rows += chunk?.length ?? 0;
-      this.#bytes += (chunk?.keyBytes.length ?? 0) + (chunk?.valueBytes.length ?? 0);
-      return chunk;
+      const rows = await gather();
+      this.#rows += rows?.length ?? 0;
+      this.#bytes += rows?.bytes ?? 0;
+      return rows;
     } catch (error) {
       this.#error = errorText(error);
       throw error;

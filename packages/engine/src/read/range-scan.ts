@@ -31,11 +31,10 @@ import type { TimeMode } from '../options.ts';
 import { positionsOf, type StoreView, shardInterval } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
-import { ChunkBuilder } from './chunk-builder.ts';
+import { GatheredRows } from './gathered-rows.ts';
 import { LookupTarget } from './lookup.ts';
 import { matchingRows } from './matching-rows.ts';
 import { ReadTime } from './read-time.ts';
-import type { ScanChunk, ScanUnit } from './scan-chunk.ts';
 import { HIDDEN_KEYS_MAX, ShardScan } from './scan-shard.ts';
 import { checkHorizon, latestTime, nowOf, pastTime, timeOf } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
@@ -103,8 +102,7 @@ export class RangeScan {
   /** See {@link nowOf}. */
   readonly #now: number;
   readonly #report = new ReadCounts();
-  readonly #rows = new ChunkBuilder();
-  readonly #unit: ScanUnit;
+  readonly #rows = new GatheredRows();
   /** The rows of the next chunk at most. */
   #rowsMax: number;
   #view: StoreView;
@@ -127,7 +125,6 @@ export class RangeScan {
     start: ScanStart,
     range: KeyInterval,
     options: RangeScanOptions,
-    unit: ScanUnit,
   ) {
     checkOrder(options);
     const limit = options.limit === undefined ? undefined : Math.ceil(options.limit);
@@ -136,7 +133,6 @@ export class RangeScan {
     this.#context = context;
     this.#family = family;
     this.#options = options;
-    this.#unit = unit;
     this.#first = view;
     this.#timestamp = timestamp;
     this.#now = nowOf(family, time, clock);
@@ -151,10 +147,10 @@ export class RangeScan {
   }
 
   /**
-   * Returns the next rows: at once where memory can answer. `undefined`: there are no more. One call at a time, and none after one
-   * has failed.
+   * Returns the next rows, at least one: at once where memory can answer. `undefined`: there are no more. One call at a time, none
+   * before all rows of the last one were taken, and none after one has failed.
    */
-  next(): ScanChunk | undefined | Promise<ScanChunk | undefined> {
+  next(): GatheredRows | undefined | Promise<GatheredRows | undefined> {
     const turn = this.#context.turns.goOn(Math.min(this.#rowsMax, this.#left));
     if (this.#options.prune !== undefined || this.#loading !== undefined || turn !== undefined)
       return this.#nextSlowly();
@@ -169,6 +165,7 @@ export class RangeScan {
   /** Lets go of everything and reports: at once, unless a load is under way. Idempotent. */
   close(): Promise<void> | undefined {
     this.#left = 0;
+    this.#rows.clear();
     if (this.#loading !== undefined) return this.#closeAfter(this.#loading);
     this.#leaving?.abort();
     this.#leaveShard();
@@ -190,7 +187,7 @@ export class RangeScan {
     await this.close();
   }
 
-  async #nextSlowly(): Promise<ScanChunk | undefined> {
+  async #nextSlowly(): Promise<GatheredRows | undefined> {
     const { prune, signal } = this.#options;
     const { turns } = this.#context;
     for (let keys = this.#rowsMax; ; keys = HIDDEN_KEYS_MAX) {
@@ -216,25 +213,25 @@ export class RangeScan {
     if (!isWorthAnother(error, this.#restarts)) throw error;
     this.#restarts += 1;
     this.#loading = undefined;
-    this.#rows.take(this.#unit);
+    this.#rows.clear();
     this.#leaveShard();
     if (error instanceof VanishedFile)
       this.#view = await abortable(this.#context.source.replace(error), this.#options.signal);
     this.#done = 0;
   }
 
-  /** Returns a chunk, `undefined` at the end, or BLOCKED: a load was begun, or others have to get their turn. */
-  #fill(): ScanChunk | undefined | typeof BLOCKED {
+  /** Returns rows, `undefined` at the end, or BLOCKED: a load was begun, or others have to get their turn. */
+  #fill(): GatheredRows | undefined | typeof BLOCKED {
     const rows = this.#rows;
     while (this.#left > 0) {
       const shard = this.#shard ?? this.#enterShard();
       if (shard === undefined) return undefined;
       const step = shard.fill(rows, Math.min(this.#rowsMax, this.#left), CHUNK_BYTES);
       if (step === END) this.#leaveShard();
-      const chunk = rows.take(this.#unit);
-      if (chunk !== undefined) this.#pass(chunk, chunk.length);
+      this.#left -= rows.length;
+      if (rows.length > 0 && this.#left > 0) this.#pass(rows.lastKey());
       if (step === BLOCKED && this.#left > 0) this.#load();
-      if (chunk !== undefined) return chunk;
+      if (rows.length > 0) return rows;
       if (step === BLOCKED || this.#context.turns.goOn(HIDDEN_KEYS_MAX) !== undefined) return BLOCKED;
     }
     return undefined;
@@ -243,7 +240,7 @@ export class RangeScan {
   /** As {@link #fill}, of rows that a predicate takes. */
   async #fillMatching(
     prune: NonNullable<RangeScanOptions['prune']>,
-  ): Promise<ScanChunk | undefined | typeof BLOCKED> {
+  ): Promise<GatheredRows | undefined | typeof BLOCKED> {
     const rows = this.#rows;
     const { turns } = this.#context;
     while (this.#left > 0) {
@@ -251,8 +248,7 @@ export class RangeScan {
       if (shard === undefined) return undefined;
       const folded = new Set<number>();
       const step = shard.fill(rows, this.#rowsMax, CHUNK_BYTES, (row) => folded.add(row));
-      // In memory of their own: the rows that match are not to keep the others alive.
-      const read = rows.take('chunks');
+      const read = rows.length > 0 ? rows.takeChunk() : undefined;
       if (read !== undefined) {
         const { hidden } = shard;
         const target = this.#targetOf(this.#positionAt(this.#done));
@@ -260,11 +256,11 @@ export class RangeScan {
         const limit = this.#left;
         for (const row of await matchingRows(read, { prune, target, hidden, folded, limit, signal }))
           rows.addRow(row);
-        const chunk = rows.take(this.#unit);
-        this.#pass(read, chunk?.length ?? 0);
-        if (step === END) this.#leaveShard();
-        if (chunk !== undefined) return chunk;
-      } else if (step === END) this.#leaveShard();
+        this.#left -= rows.length;
+        this.#pass(read.key(read.length - 1));
+      }
+      if (step === END) this.#leaveShard();
+      if (rows.length > 0) return rows;
       if (step === BLOCKED) {
         this.#load();
         return BLOCKED;
@@ -276,11 +272,8 @@ export class RangeScan {
     return undefined;
   }
 
-  /** Notes that rows of the view were read up to the last one of `chunk`, and `returned` are handed out; the next chunk is larger. */
-  #pass(chunk: ScanChunk, returned: number): void {
-    this.#left -= returned;
-    if (this.#left <= 0) return;
-    const last = chunk.key(chunk.length - 1);
+  /** Notes that rows of the view were read up to the key `last`; the next chunk is larger. */
+  #pass(last: Uint8Array): void {
     const { start, end } = this.#rest;
     this.#rest =
       this.#options.reverse === true

@@ -48,11 +48,11 @@ import type { Tables } from '../view/tables.ts';
 import { isSteady, type KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
 import { PlainLookup } from './plain-lookup.ts';
-import { isWorthAnother, RangeScan, ReadCounts, type ScanStart } from './range-scan.ts';
+import { isWorthAnother, RangeScan, type ScanStart } from './range-scan.ts';
 import { readHistory } from './read-history.ts';
 import type { ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
-import { Scan, type ScanObserver } from './scan.ts';
+import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
 import { checkedAsOf, checkHorizon, latestTime, nowOf, timeOf, truncated } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
@@ -120,6 +120,14 @@ export class Reader {
     return valueOf(resolved);
   };
 
+  readonly #beginScan: BeginScan = (options) => {
+    const family = this.#context.family(options.family);
+    const interval = keyIntervalOf(options);
+    const start = this.#startNow(options, interval);
+    if (start === undefined) return this.#beginScanLater(options, family, interval);
+    return new RangeScan(this.#context, family, start, interval, options);
+  };
+
   /** Creates a reader. */
   constructor(context: ReaderContext) {
     this.#context = context;
@@ -177,12 +185,9 @@ export class Reader {
     interval: KeyInterval,
     options: Pick<ScanOptions, 'reverse' | 'signal'>,
   ): Scan {
-    return new Scan({
-      begin: (unit) =>
-        new RangeScan(this.#context, family, { view, timestamp: undefined }, interval, options, unit),
-      check: () => throwIfAborted(options.signal),
-      onEnd: () => undefined,
-    });
+    const begin = () =>
+      new RangeScan(this.#context, family, { view, timestamp: undefined }, interval, options);
+    return new Scan(begin, options, throwIfAborted);
   }
 
   /** Returns the newest value if memory can answer, else NOT_RESIDENT. */
@@ -218,29 +223,13 @@ export class Reader {
   }
 
   /** Scans a range; `check` is called before anything is handed out. */
-  scan(options: ScanOptions, check: () => void, observer?: ScanObserver): Scan {
-    const { prune } = options;
-    return new Scan({
-      begin: (unit) => {
-        check();
-        const family = this.#context.family(options.family);
-        const interval = keyIntervalOf(options);
-        const now = this.#startNow(options, interval);
-        if (now !== undefined) return new RangeScan(this.#context, family, now, interval, options, unit);
-        const later = this.#viewFor(options).then((view) => this.#settle(view, options, interval));
-        return later.then((start) => new RangeScan(this.#context, family, start, interval, options, unit));
-      },
-      observer,
-      check,
-      onEnd: (report) => {
-        if (prune?.onEnd !== undefined) prune.onEnd(report ?? new ReadCounts());
-      },
-    });
+  scan(options: ScanOptions, check: ReadCheck, observer?: ScanObserver): Scan {
+    return new Scan(this.#beginScan, options, check, observer);
   }
 
   /** Yields the versions of a key, newest first; `check` is called before anything is handed out. */
-  async *history(given: Bytes, options: HistoryOptions, check: () => void): AsyncGenerator<HistoryEntry> {
-    check();
+  async *history(given: Bytes, options: HistoryOptions, check: ReadCheck): AsyncGenerator<HistoryEntry> {
+    check(options.signal);
     const key = keyBytes(given);
     const family = this.#context.family(options.family);
     const turn = this.#context.turns.wait(1);
@@ -262,7 +251,7 @@ export class Reader {
     for (const entry of entries) {
       const others = this.#context.turns.goOn(1);
       if (others !== undefined) await abortable(others, options.signal);
-      check();
+      check(options.signal);
       yield entry;
     }
   }
@@ -325,6 +314,11 @@ export class Reader {
       lookup.end();
       this.#keep(lookup);
     }
+  }
+
+  async #beginScanLater(options: ScanOptions, family: Family, interval: KeyInterval): Promise<RangeScan> {
+    const start = await this.#settle(await this.#viewFor(options), options, interval);
+    return new RangeScan(this.#context, family, start, interval, options);
   }
 
   async #getAfter(

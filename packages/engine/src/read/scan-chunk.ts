@@ -1,16 +1,6 @@
 /** Rows of a scan as columns. */
-import { markAsUntransferable } from 'node:worker_threads';
-import { Slabs } from '@clortho/base';
 import type { OwnBytes, ScanRow } from '../api.ts';
-
-/** How a scan is read. Rows share their memory, so none may take it to another thread; a chunk has its own. */
-export type ScanUnit = 'rows' | 'chunks';
-
-const SLAB_BYTES = 64 * 1024;
-/** Rows that take more have memory of their own, so that little of a slab is left over. */
-const SHARED_BYTES_MAX = SLAB_BYTES / 4;
-
-const slabs = new Slabs(SLAB_BYTES);
+import { scanRow } from './scan-items.ts';
 
 /**
  * Rows next to each other in the order of a scan. Row `i` has the key `keyBytes[keyStarts[i], keyStarts[i + 1])`, the value
@@ -38,22 +28,17 @@ export class ScanChunk {
   readonly #valueOffset: number;
 
   /** Made by scans: columns of zeros, in one piece of memory. Five would take longer to come by than a few rows to copy. */
-  constructor(rows: number, keyBytes: number, valueBytes: number, unit: ScanUnit) {
+  constructor(rows: number, keyBytes: number, valueBytes: number) {
     const startBytes = (rows + 1) * Uint32Array.BYTES_PER_ELEMENT;
     const timestampBytes = rows * Float64Array.BYTES_PER_ELEMENT;
-    const bytes = timestampBytes + 2 * startBytes + keyBytes + valueBytes;
-    const isShared = unit === 'rows' && bytes <= SHARED_BYTES_MAX;
-    const offset = isShared ? slabs.cut(bytes) : 0;
-    const memory = isShared ? slabs.memory : new ArrayBuffer(bytes);
-    if (unit === 'rows' && !isShared) markAsUntransferable(memory);
-    const starts = offset + timestampBytes;
+    const memory = new ArrayBuffer(timestampBytes + 2 * startBytes + keyBytes + valueBytes);
     this.length = rows;
     this.#memory = memory;
-    this.#keyOffset = starts + 2 * startBytes;
+    this.#keyOffset = timestampBytes + 2 * startBytes;
     this.#valueOffset = this.#keyOffset + keyBytes;
-    this.timestamps = new Float64Array(memory, offset, rows);
-    this.keyStarts = new Uint32Array(memory, starts, rows + 1);
-    this.valueStarts = new Uint32Array(memory, starts + startBytes, rows + 1);
+    this.timestamps = new Float64Array(memory, 0, rows);
+    this.keyStarts = new Uint32Array(memory, timestampBytes, rows + 1);
+    this.valueStarts = new Uint32Array(memory, timestampBytes + startBytes, rows + 1);
     this.keyBytes = new Uint8Array(memory, this.#keyOffset, keyBytes);
     this.valueBytes = new Uint8Array(memory, this.#valueOffset, valueBytes);
   }
@@ -74,6 +59,6 @@ export class ScanChunk {
 
   /** Returns a row, key and value as views. */
   row(row: number): ScanRow {
-    return { key: this.key(row), value: this.value(row), timestamp: this.timestamps[row] as number };
+    return scanRow(this.key(row), this.value(row), this.timestamps[row] as number);
   }
 }

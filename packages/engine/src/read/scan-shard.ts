@@ -35,13 +35,15 @@ import {
 } from '@clortho/sst';
 import { abortable } from '../abortable.ts';
 import type { PruneReport } from '../api.ts';
-import type { ChunkBuilder } from './chunk-builder.ts';
+import type { GatheredRows } from './gathered-rows.ts';
 import type { LookupTarget } from './lookup.ts';
 import { loadRangeDeletes, rangeDeletesOf } from './range-deletes.ts';
 import { ShardCursor } from './shard-cursor.ts';
 
-/** After so many keys that are deleted, expired or later than the read, others get their turn. */
+/** After so many keys that are deleted, expired or later than the read, others get their turn … */
 export const HIDDEN_KEYS_MAX = 1024;
+/** … or so many bytes of versions: rows that wait to be taken keep their blocks, with all else that these have. */
+const PASSED_BYTES_MAX = 1024 * 1024;
 
 /** Rows out of several sources, on their way into a chunk: all scans use it in turns, for nothing is awaited meanwhile. */
 const chosen = new ChosenRows();
@@ -104,10 +106,10 @@ export class ShardScan {
 
   /**
    * Gathers rows until there are `rowsMax` or `bytesMax` of them (ROW; there may be no further), a load is needed (BLOCKED)
-   * or the interval ends (END); ROW as well, with fewer rows or none, after many keys that have none to show. `onFolded` hears of
+   * or the interval ends (END); ROW as well, with fewer rows or none, after many keys or versions that are not shown. `onFolded` hears of
    * rows whose value was folded from operands, before they are added.
    */
-  fill(into: ChunkBuilder, rowsMax: number, bytesMax: number, onFolded?: (row: number) => void): Step {
+  fill(into: GatheredRows, rowsMax: number, bytesMax: number, onFolded?: (row: number) => void): Step {
     const interval = this.#interval;
     const reverse = this.#reverse;
     const { time } = this.#target;
@@ -115,11 +117,12 @@ export class ShardScan {
     if (rules === undefined) return BLOCKED;
     const collect = reverse ? collectGroupBackward : collectGroup;
     let hidden = 0;
-    while (into.rows < rowsMax && into.bytes < bytesMax) {
+    let passed = 0;
+    while (into.length < rowsMax && into.bytes < bytesMax) {
       if (this.#step === BLOCKED) return BLOCKED;
       if (this.#group?.begun !== true) {
         if (this.#takesPuts && this.#step === ROW) this.#takePuts(into, rowsMax, bytesMax);
-        if (into.rows >= rowsMax || into.bytes >= bytesMax) break;
+        if (into.length >= rowsMax || into.bytes >= bytesMax) break;
         if (this.#step !== ROW) return this.#step;
         if (!isWithin(this.#cursor, interval, reverse)) return END;
       }
@@ -129,11 +132,12 @@ export class ShardScan {
       if (this.#step === BLOCKED) return BLOCKED;
       const resolved = resolveAt(group, time.asOf, rules, time.expiryAt);
       if (resolved !== undefined) {
-        if (group.kinds[0] === MERGE) onFolded?.(into.rows);
+        if (group.kinds[0] === MERGE) onFolded?.(into.length);
         into.addResolved(group, resolved);
       } else hidden += 1;
+      passed += group.bytesPassed;
       group.clear();
-      if (hidden === HIDDEN_KEYS_MAX) break;
+      if (hidden === HIDDEN_KEYS_MAX || passed >= PASSED_BYTES_MAX) break;
     }
     return ROW;
   }
@@ -172,18 +176,18 @@ export class ShardScan {
       !this.#reverse && rangeDeletes === undefined && ttlMicros === undefined && filter === undefined;
   }
 
-  #takePuts(into: ChunkBuilder, rowsMax: number, bytesMax: number): void {
+  #takePuts(into: GatheredRows, rowsMax: number, bytesMax: number): void {
     if (this.#only !== undefined) this.#takeStretches(this.#only, into, rowsMax, bytesMax);
     else this.#takeLone(this.#merged as MergingCursor<BlockCursor>, into, rowsMax, bytesMax);
   }
 
   /** The last row of a block is taken of Current only: elsewhere the next block may begin with an older version of it. */
-  #takeStretches(cursor: BlockCursor, into: ChunkBuilder, rowsMax: number, bytesMax: number): void {
+  #takeStretches(cursor: BlockCursor, into: GatheredRows, rowsMax: number, bytesMax: number): void {
     const spared = this.#sources.isCurrentOnly ? 0 : 1;
-    while (this.#step === ROW && into.rows < rowsMax && into.bytes < bytesMax) {
+    while (this.#step === ROW && into.length < rowsMax && into.bytes < bytesMax) {
       const block = cursor.block as Block;
       const { row: from, rowEnd } = cursor;
-      const end = Math.min(rowEnd - spared, this.#endIn(block), from + rowsMax - into.rows);
+      const end = Math.min(rowEnd - spared, this.#endIn(block), from + rowsMax - into.length);
       const to = block.lonePutsEnd(from, end, this.#putsAt);
       if (to === from) return;
       into.addRows(block, from, to);
@@ -192,13 +196,13 @@ export class ShardScan {
     }
   }
 
-  #takeLone(cursor: MergingCursor<BlockCursor>, into: ChunkBuilder, rowsMax: number, bytesMax: number): void {
+  #takeLone(cursor: MergingCursor<BlockCursor>, into: GatheredRows, rowsMax: number, bytesMax: number): void {
     do {
-      chosen.clear(rowsMax - into.rows);
+      chosen.clear(rowsMax - into.length);
       cursor.chooseLone(chosen, this.#putsAt, this.#interval.end);
       into.addChosen(chosen);
       this.#step = cursor.step;
-    } while (!chosen.hasRoom && into.rows < rowsMax && into.bytes < bytesMax);
+    } while (!chosen.hasRoom && into.length < rowsMax && into.bytes < bytesMax);
     chosen.release();
   }
 

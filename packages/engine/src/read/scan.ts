@@ -1,73 +1,72 @@
 /**
  * A scan as its caller has it: rows one by one, or chunks. Where memory answers, a call makes one promise, which is the caller's: also the
- * first and the last call, which are much of a short scan.
+ * first and the last call, which are much of a short scan. On that way no method has a closure in it: its scope would be allocated for every
+ * call, whether it is made or not.
  */
 import { ClorthoError } from '@clortho/base';
-import type { PruneReport, ScanRow } from '../api.ts';
-import type { RangeScan } from './range-scan.ts';
-import type { ScanChunk, ScanUnit } from './scan-chunk.ts';
+import type { ScanOptions, ScanRow } from '../api.ts';
+import type { GatheredRows } from './gathered-rows.ts';
+import { type RangeScan, ReadCounts } from './range-scan.ts';
+import type { ScanChunk } from './scan-chunk.ts';
+import { finished, yielded } from './scan-items.ts';
 
 type Done = IteratorReturnResult<undefined>;
 type Next<T> = IteratorResult<T, undefined>;
+type Item = ScanRow | ScanChunk;
 
 /** Looks on while a scan gathers its rows. */
 export interface ScanObserver {
   /** Called for every chunk that is gathered; returns what `gather` does. */
-  watch(gather: () => Promise<ScanChunk | undefined>): Promise<ScanChunk | undefined>;
+  watch(gather: () => Promise<GatheredRows | undefined>): Promise<GatheredRows | undefined>;
   /** Called once when the scan ends, with the error that ended it. */
   end(error?: unknown): void;
 }
 
-/** What a scan is made of. */
-export interface ScanParts {
-  /** Begins: called once, when the first row or chunk is asked for. */
-  readonly begin: (unit: ScanUnit) => RangeScan | Promise<RangeScan>;
-  /** Called before anything is handed out; throws if the scan may not go on. */
-  readonly check: () => void;
-  readonly observer?: ScanObserver | undefined;
-  /** Called once when the scan ends, however it ends; with nothing if it never began. */
-  readonly onEnd: (report: PruneReport | undefined) => void;
-}
+/** Begins a scan: called once, when the first row or chunk is asked for. */
+export type BeginScan = (options: ScanOptions) => RangeScan | Promise<RangeScan>;
+
+/** Called with the signal of a read before anything is handed out; throws if the read may not go on. */
+export type ReadCheck = (signal: AbortSignal | undefined) => void;
 
 /**
  * Rows in key order, all of one moment. Use it once: as an iterable of rows, or through {@link Scan.chunks}.
  *
  * The bytes of a row are the caller's, but its `buffer` holds other rows, also of other scans, as that of a small `Buffer` does: keep
- * copies of a few rows rather than the rows, or each keeps some 64 to 128 KiB alive.
+ * copies of a few rows rather than the rows, or each keeps some 128 KiB alive.
  */
 export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
-  readonly #begin: ScanParts['begin'];
-  readonly #check: ScanParts['check'];
-  readonly #onEnd: ScanParts['onEnd'];
+  readonly #begin: BeginScan;
+  readonly #options: ScanOptions;
+  readonly #signal: AbortSignal | undefined;
+  readonly #check: ReadCheck;
   readonly #observer: ScanObserver | undefined;
   #source: RangeScan | undefined;
-  #chunk: ScanChunk | undefined;
-  #row = 0;
+  /** What is handed out row by row. */
+  #rows: GatheredRows | undefined;
+  #isChunked = false;
   #ended = false;
-  #unit: ScanUnit = 'rows';
   /** The call that was made last, while it is not answered. */
   #pending: Promise<unknown> | undefined;
 
   /** Made by `scan` of stores, families, snapshots and transactions. */
-  constructor({ begin, check, observer, onEnd }: ScanParts) {
+  constructor(begin: BeginScan, options: ScanOptions, check: ReadCheck, observer?: ScanObserver) {
     this.#begin = begin;
+    this.#options = options;
+    this.#signal = options.signal;
     this.#check = check;
-    this.#onEnd = onEnd;
     this.#observer = observer;
   }
 
   /** Returns the next row. */
   next(): Promise<Next<ScanRow>> {
-    // No closure in here: its scope would be allocated for every row, whether it is made or not.
-    const chunk = this.#chunk;
-    if (chunk === undefined || this.#row === chunk.length || this.#pending !== undefined)
-      return this.#nextInTurn();
+    const rows = this.#rows;
+    if (rows === undefined || rows.length === 0 || this.#pending !== undefined) return this.#nextInTurn();
     try {
-      this.#check();
+      this.#check(this.#signal);
+      return Promise.resolve(yielded(rows.takeRow()));
     } catch (error) {
       return this.throw(error);
     }
-    return Promise.resolve({ value: chunk.row(this.#row++), done: false });
   }
 
   /**
@@ -77,10 +76,10 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
    * @throws {ClorthoError} `CLORTHO_INVALID` if rows were read, or chunks asked for, before.
    */
   chunks(): AsyncGenerator<ScanChunk, void, undefined> {
-    if (this.#source !== undefined || this.#ended || this.#pending !== undefined || this.#unit === 'chunks')
+    if (this.#source !== undefined || this.#ended || this.#pending !== undefined || this.#isChunked)
       throw readTwice();
-    this.#unit = 'chunks';
-    return new Chunks(this, () => this.#queued(() => this.#nextOf((chunk) => chunk)));
+    this.#isChunked = true;
+    return new Chunks(this, () => this.#queued(this.#answer) as Promise<Next<ScanChunk>>);
   }
 
   /** Ends the scan. */
@@ -103,12 +102,16 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   }
 
   /** Runs `work` after the calls that were made before, as generators do; it fails by a promise only. */
-  #queued<T>(work: () => T | Promise<T>): Promise<T> {
-    const result = this.#pending === undefined ? work() : this.#pending.then(work);
+  #queued<T>(work: (this: Scan) => T | Promise<T>): Promise<T> {
+    const result = this.#pending === undefined ? work.call(this) : this.#pending.then(work.bind(this));
     if (!(result instanceof Promise)) return Promise.resolve(result);
-    const settled = this.#settle(result, () => this.#pending === settled);
-    this.#pending = settled;
+    this.#waitFor(result);
     return result;
+  }
+
+  #waitFor(call: Promise<unknown>): void {
+    const settled = this.#settle(call, () => this.#pending === settled);
+    this.#pending = settled;
   }
 
   /** Resolves when a call was answered, however; only then may calls be answered at once again, unless others wait. */
@@ -122,60 +125,58 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   }
 
   #nextInTurn(): Promise<Next<ScanRow>> {
-    if (this.#unit === 'chunks' && !this.#ended) return Promise.reject(readTwice());
-    return this.#queued(() => this.#nextRow());
+    if (this.#isChunked && !this.#ended) return Promise.reject(readTwice());
+    return this.#queued(this.#answer) as Promise<Next<ScanRow>>;
   }
 
-  #nextRow(): Next<ScanRow> | Promise<Next<ScanRow>> {
+  /** Returns the next row or chunk, or ends the scan: at once where memory can answer. */
+  #answer(): Next<Item> | Promise<Next<Item>> {
+    if (this.#ended) return finished();
     try {
-      if (!this.#ended) this.#check();
-      if (this.#chunk !== undefined && this.#row < this.#chunk.length)
-        return { value: this.#chunk.row(this.#row++), done: false };
-    } catch (error) {
-      return this.#fail(error);
-    }
-    this.#chunk = undefined;
-    return this.#nextOf((chunk) => this.#firstRow(chunk));
-  }
-
-  /** Returns what `take` makes of the next chunk, or ends the scan: at once where memory can answer. */
-  #nextOf<T>(take: (chunk: ScanChunk) => T): Next<T> | Promise<Next<T>> {
-    try {
-      const next = this.#nextChunk();
-      if (!(next instanceof Promise)) return this.#handOut(next, take);
-      return next.then((chunk) => this.#handOut(chunk, take)).catch((error: unknown) => this.#fail(error));
+      this.#check(this.#signal);
+      if (this.#rows !== undefined && this.#rows.length > 0) return yielded(this.#rows.takeRow());
+      const rows =
+        this.#observer === undefined ? this.#gather() : this.#observer.watch(this.#gatherLater.bind(this));
+      return rows instanceof Promise ? this.#handOutLater(rows) : this.#handOut(rows);
     } catch (error) {
       return this.#fail(error);
     }
   }
 
-  #handOut<T>(chunk: ScanChunk | undefined, take: (chunk: ScanChunk) => T): Next<T> | Promise<Done> {
-    if (chunk === undefined) return this.#finish();
-    this.#check();
-    return { value: take(chunk), done: false };
-  }
-
-  #firstRow(chunk: ScanChunk): ScanRow {
-    this.#chunk = chunk;
-    this.#row = 1;
-    return chunk.row(0);
-  }
-
-  #nextChunk(): ReturnType<RangeScan['next']> {
-    if (this.#ended) return undefined;
-    const observer = this.#observer;
-    return observer === undefined ? this.#gather() : observer.watch(async () => this.#gather());
-  }
-
-  #gather(source = this.#source ?? this.#begin(this.#unit)): ReturnType<RangeScan['next']> {
-    if (source instanceof Promise) return source.then((begun) => this.#gather(begun));
+  #gather(): ReturnType<RangeScan['next']> {
+    const source = this.#source ?? this.#begin(this.#options);
+    if (source instanceof Promise) return this.#gatherFrom(source);
     this.#source = source;
     return source.next();
   }
 
+  async #gatherLater(): Promise<GatheredRows | undefined> {
+    return this.#gather();
+  }
+
+  async #gatherFrom(source: Promise<RangeScan>): Promise<GatheredRows | undefined> {
+    this.#source = await source;
+    return this.#source.next();
+  }
+
+  #handOut(rows: GatheredRows | undefined): Next<Item> | Promise<Done> {
+    if (rows === undefined) return this.#finish();
+    this.#check(this.#signal);
+    if (this.#isChunked) return yielded(rows.takeChunk());
+    this.#rows = rows;
+    return yielded(rows.takeRow());
+  }
+
+  async #handOutLater(rows: Promise<GatheredRows | undefined>): Promise<Next<Item>> {
+    try {
+      return await this.#handOut(await rows);
+    } catch (error) {
+      return this.#fail(error);
+    }
+  }
+
   #finish(): Done | Promise<Done> {
-    const done: Done = { value: undefined, done: true };
-    return this.#end()?.then(() => done) ?? done;
+    return this.#end()?.then(finished) ?? finished();
   }
 
   async #fail(error: unknown): Promise<never> {
@@ -187,15 +188,15 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   #end(reason?: unknown): Promise<void> | undefined {
     if (this.#ended) return undefined;
     this.#ended = true;
-    this.#chunk = undefined;
     const closing = this.#source?.close();
-    if (closing === undefined) this.#tellEnd(reason);
-    return closing?.then(() => this.#tellEnd(reason));
+    if (closing !== undefined) return closing.then(this.#tellEnd.bind(this, reason));
+    this.#tellEnd(reason);
+    return undefined;
   }
 
   #tellEnd(error: unknown): void {
     this.#observer?.end(error);
-    this.#onEnd(this.#source?.report);
+    this.#options.prune?.onEnd?.(this.#source?.report ?? new ReadCounts());
   }
 }
 

@@ -16,21 +16,13 @@ import {
   pinObjectKey,
   settledTimestamp,
 } from '@clortho/manifest';
-import type {
-  Bytes,
-  CallOptions,
-  HistoryEntry,
-  HistoryOptions,
-  OwnBytes,
-  ReadOptions,
-  ScanOptions,
-} from '../api.ts';
+import type { Bytes, HistoryEntry, HistoryOptions, OwnBytes, ReadOptions, ScanOptions } from '../api.ts';
 import { owned } from '../input/bytes.ts';
 import { ownedHistory, ownedScan } from '../input/range.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { ObservedReader } from '../metrics/observed-reader.ts';
 import { Reader, type ReaderContext } from '../read/reader.ts';
-import type { Scan } from '../read/scan.ts';
+import type { ReadCheck, Scan } from '../read/scan.ts';
 import { Turns } from '../read/turns.ts';
 import { newestCommit, type StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -117,7 +109,7 @@ export class Snapshot {
 
   /** Reads a key; see {@link Store.get}. */
   async get(key: Bytes, options: Omit<ReadOptions, 'atLeast'> = {}): Promise<OwnBytes | undefined> {
-    this.#check(options);
+    this.#check(options.signal);
     return this.#reader.get(key, options);
   }
 
@@ -126,20 +118,18 @@ export class Snapshot {
     keys: readonly Bytes[],
     options: Omit<ReadOptions, 'atLeast'> = {},
   ): Promise<(OwnBytes | undefined)[]> {
-    this.#check(options);
+    this.#check(options.signal);
     return this.#reader.getMany(keys, options);
   }
 
   /** Scans a range; see {@link Store.scan}. */
   scan(options: Omit<ScanOptions, 'atLeast'> = {}): Scan {
-    const { signal } = options;
-    return this.#reader.scan(ownedScan(options), () => this.#check({ signal }));
+    return this.#reader.scan(ownedScan(options), this.#check);
   }
 
   /** Lists the versions of a key; see {@link Store.history}. */
   history(key: Bytes, options: Omit<HistoryOptions, 'atLeast'> = {}): AsyncGenerator<HistoryEntry> {
-    const { signal } = options;
-    return this.#reader.history(owned(key), ownedHistory(options), () => this.#check({ signal }));
+    return this.#reader.history(owned(key), ownedHistory(options), this.#check);
   }
 
   /** Lets go of the pin. Idempotent. */
@@ -154,11 +144,11 @@ export class Snapshot {
     await this.close();
   }
 
-  #check({ signal }: CallOptions): void {
+  readonly #check: ReadCheck = (signal) => {
     throwIfAborted(signal);
     if (this.#closed) throw new ClorthoError('CLORTHO_CLOSED', 'the snapshot is closed');
     this.#context.session.assertValid();
-  }
+  };
 }
 
 /** Returns the highest time that is settled on every shard. */

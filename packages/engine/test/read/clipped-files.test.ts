@@ -4,7 +4,7 @@ import type { FileEntry } from '@clortho/manifest';
 import { type Block, type BlockCache, encodeSst, NEVER, PUT, ROW, type Row, Sst } from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ChunkBuilder } from '../../src/read/chunk-builder.ts';
+import { GatheredRows } from '../../src/read/gathered-rows.ts';
 import type { LookupTarget } from '../../src/read/lookup.ts';
 import { ShardScan } from '../../src/read/scan-shard.ts';
 
@@ -99,9 +99,9 @@ it('every row is found once, in order, the newest of its key, both ways', () => 
       const report = { filesRead: 0, filesSkipped: 0, blocksRead: 0, blocksSkipped: 0 };
       const interval = { start: new Uint8Array(0), end: undefined };
       const scan = new ShardScan({ target, interval, reverse, report, mayMatch: undefined });
-      const gathered = { rows: new ChunkBuilder() };
+      const gathered = { rows: new GatheredRows() };
       while (scan.fill(gathered.rows, 1000, 1e9) === ROW);
-      const chunk = gathered.rows.take('rows');
+      const chunk = gathered.rows.length > 0 ? gathered.rows.takeChunk() : undefined;
       const found = Array.from({ length: chunk?.length ?? 0 }, (_, row) => [
         Buffer.from(chunk?.key(row) ?? []).toString(),
         chunk?.timestamps[row],

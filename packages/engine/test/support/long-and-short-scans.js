@@ -1,4 +1,4 @@
-/** Prints how many bytes of old space a short scan takes after hundreds of long ones. Run with `--expose-gc` and little new space. */
+/** Prints how many bytes of old space a short scan takes after hundreds of long ones, and one whose rows were kept. Run with `--expose-gc` and little new space. */
 import { getHeapSpaceStatistics } from 'node:v8';
 import { open } from '@clortho/engine';
 
@@ -15,6 +15,8 @@ const store = await open('memory:', { compaction: 'manual' });
 await store.write(
   Array.from({ length: 5000 }, (_, number) => ({ type: 'put', key: keyOf(number), value: 'value' })),
 );
+const kept = [];
+for (const rows = store.scan(); kept.at(-1)?.done !== true; ) kept.push(await rows.next());
 for (let scan = 0; scan < LONG; scan += 1) {
   const chunks = store.scan().chunks();
   await chunks.next();

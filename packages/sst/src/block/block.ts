@@ -21,6 +21,9 @@ const OVERHEAD_BYTES = 680;
 /** Takes bytes that are read only to have the processor fetch them beside others: JavaScript has no prefetch, and what is not used is not read. */
 const fetched = new Float64Array(1);
 
+/** So many rows of the row table fit into a line of the processor's cache, and more timestamps. */
+const LINE_ROWS = 5;
+
 /** Rows as columns to write to: row i has the key `keyBytes[keyStarts[i], keyStarts[i + 1])`, the value likewise, and `timestamps[i]`. */
 export interface RowColumns {
   readonly keyBytes: Uint8Array;
@@ -108,6 +111,13 @@ export class Block implements Keys {
       (table[at + KEY_START] as number) +
       ((table[next + VALUE_START] as number) - (table[at + VALUE_START] as number))
     );
+  }
+
+  /** Has the processor fetch the bounds and timestamps of the rows `[from, to)` side by side, for whoever reads them one after the other. */
+  prefetch(from: number, to: number): void {
+    let sum = 0;
+    for (let row = from; row < to; row += LINE_ROWS) sum += this.keyStartAt(row) + this.timestampAt(row);
+    fetched[0] = sum;
   }
 
   /** Returns the timestamp of a row. */
