@@ -3,7 +3,7 @@ import { type Bar, BEST } from '../src/peers/bars.ts';
 import { bestPeer, judge, missed } from '../src/peers/judge.ts';
 import { type Line, type Results, summaryOf } from '../src/peers/results.ts';
 import type { Sample } from '../src/peers/run/sample.ts';
-import { alignedText, barTable, markdownTable, medianTable } from '../src/peers/table.ts';
+import { alignedText, barTable, markdownTable, medianTable, stallTable } from '../src/peers/table.ts';
 
 const MIB = 2 ** 20;
 
@@ -74,6 +74,15 @@ test('memory and stalls are judged by the worst round', () => {
     value: 300,
     verdict: 'ok',
   });
+});
+
+test('a stretch is shown with the steal time of its own round', () => {
+  const samples = [
+    { ...sample(3), stolenMs: 900 },
+    { ...sample(40), stolenMs: 250 },
+  ];
+  const lines = [{ workload: 'get', peer: 'clortho', samples }, line('get', 'lmdb', 5)];
+  expect(stallTable({ ...results, lines }).rows[0]?.slice(1)).toEqual(['40.0 (250)', '5.0']);
 });
 
 test('the table of medians has a column per measured peer, and a dash for what is missing', () => {

@@ -70,7 +70,7 @@ export function renderPage(results: Results, machine: string, day: string): stri
     '## Resident memory, MiB, the rows of the benchmark included',
     markdownTable(memoryTable(results)),
     '## The longest stretch in which the event loop did not turn, ms',
-    'Callers that are answered at once let the loop turn every 2 ms.',
+    'Callers that are answered at once let the loop turn every 2 ms. In brackets: for how many ms of that round the processors of the virtual machine had work and were not run (steal time).',
     markdownTable(stallTable(results)),
     '## Given to the disk in a round, MiB',
     markdownTable(bytesTable(results)),

@@ -27,6 +27,8 @@ export interface Summary {
   readonly cpuMicrosPerOp: number;
   readonly rssBytes: number;
   readonly stallMs: number;
+  /** Of the round that had that stretch. */
+  readonly stolenMs: number | undefined;
   readonly bytesWritten: number | undefined;
 }
 
@@ -46,13 +48,15 @@ export function peersOf(results: Results, workload: string): readonly string[] {
 function summarize(samples: readonly Sample[]): Summary {
   const values = samples.map(({ value }) => value);
   const bytes = samples.map(({ bytesWritten }) => bytesWritten);
+  const stalled = samples.reduce((worst, sample) => (sample.stallMs > worst.stallMs ? sample : worst));
   return {
     median: median(values),
     least: Math.min(...values),
     most: Math.max(...values),
     cpuMicrosPerOp: median(samples.map(({ cpuMicrosPerOp }) => cpuMicrosPerOp)),
     rssBytes: Math.max(...samples.map(({ rssBytes }) => rssBytes)),
-    stallMs: Math.max(...samples.map(({ stallMs }) => stallMs)),
+    stallMs: stalled.stallMs,
+    stolenMs: stalled.stolenMs,
     bytesWritten: bytes.includes(undefined) ? undefined : median(bytes.map(Number)),
   };
 }

@@ -39,9 +39,9 @@ export function memoryTable(results: Results): Table {
   return tableOf(results, ({ rssBytes }) => (rssBytes / MIB).toFixed(0));
 }
 
-/** Returns the longest stretch in which the event loop did not turn. */
+/** Returns the longest stretch in which the event loop did not turn, and the steal time of its round where there was any. */
 export function stallTable(results: Results): Table {
-  return tableOf(results, ({ stallMs }) => stallMs.toFixed(1));
+  return tableOf(results, ({ stallMs, stolenMs }) => stallMs.toFixed(1) + (stolenMs ? ` (${stolenMs})` : ''));
 }
 
 /** Returns what a round gave the disk. */

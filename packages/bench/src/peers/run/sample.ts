@@ -11,6 +11,8 @@ export interface Sample {
   readonly rssBytes: number;
   /** How long the event loop was busy without a turn, at most: how late it wakes up is no matter of what it does. */
   readonly stallMs: number;
+  /** How long the processors of a virtual machine, all together, had work and were not run; `undefined` where the system does not count it. */
+  readonly stolenMs?: number | undefined;
   /** What the process gave the disk; `undefined` where the system does not count it. */
   readonly bytesWritten: number | undefined;
   /** What it asked of the modelled cloud, if it was there. */
@@ -38,11 +40,13 @@ export interface RunSetup {
   readonly seconds: number;
 }
 
-const IO_FILE = '/proc/self/io';
+/** Linux counts the time of processors in hundredths of a second. */
+const TICK_MS = 10;
 
 /** Measures `work`, which returns how many operations it did; the sample is a rate per second. */
 export async function measured(work: () => Promise<number>): Promise<Sample> {
   const bytesBefore = bytesWritten();
+  const stolenBefore = stolenTicks();
   const longestStretch = watchLoop();
   const cpu = process.cpuUsage();
   const began = performance.now();
@@ -52,13 +56,13 @@ export async function measured(work: () => Promise<number>): Promise<Sample> {
   // A turn of the loop, so that the last stretch counts.
   await new Promise((resolve) => setTimeout(resolve, 2));
   const stallMs = longestStretch();
-  const bytesAfter = bytesWritten();
   return {
     value: ops / seconds,
     cpuMicrosPerOp: (user + system) / Math.max(1, ops),
     rssBytes: process.memoryUsage.rss(),
     stallMs,
-    bytesWritten: bytesBefore === undefined ? undefined : (bytesAfter ?? 0) - bytesBefore,
+    stolenMs: stolenBefore === undefined ? undefined : ((stolenTicks() ?? 0) - stolenBefore) * TICK_MS,
+    bytesWritten: bytesBefore === undefined ? undefined : (bytesWritten() ?? 0) - bytesBefore,
   };
 }
 
@@ -83,7 +87,15 @@ function watchLoop(): () => number {
 
 /** Returns what this process has given the disk, all its threads together. */
 function bytesWritten(): number | undefined {
-  if (!existsSync(IO_FILE)) return undefined;
-  const line = /^write_bytes: (\d+)$/m.exec(readFileSync(IO_FILE, 'utf8'));
-  return line === null ? undefined : Number(line[1]);
+  return countIn('/proc/self/io', /^write_bytes: (\d+)$/m);
+}
+
+/** Returns the steal time of all processors, the eighth of their numbers in proc_stat(5). */
+function stolenTicks(): number | undefined {
+  return countIn('/proc/stat', /^cpu(?: +\d+){7} +(\d+)/);
+}
+
+function countIn(file: string, pattern: RegExp): number | undefined {
+  const found = existsSync(file) ? pattern.exec(readFileSync(file, 'utf8')) : null;
+  return found === null ? undefined : Number(found[1]);
 }
