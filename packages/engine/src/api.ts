@@ -111,7 +111,7 @@ export interface ScanRow {
 export interface Prune {
   /** Tells whether a file or block with these statistics may hold rows of interest. */
   readonly mayMatch: MayMatch;
-  /** Decides for each row; called with every row that was read. */
+  /** Decides for each row; called with every row that was read, which it must not write to. */
   readonly where: (row: ScanRow) => boolean;
   /** Called once when the scan ends, however it ends, with what was skipped. */
   readonly onEnd?: ((report: PruneReport) => void) | undefined;

@@ -382,3 +382,28 @@ it.each([false, true])(
     await store.close();
   },
 );
+
+it('a scan goes on when a byte stream has detached the memory of its rows', async () => {
+  const store = await open('memory:', { ...quiet, ...(await compacted(300)) });
+  const expected = (await collect(store.scan())).map(({ key }) => text(key));
+  const found: (string | undefined)[] = [];
+  for await (const { key } of store.scan()) {
+    found.push(text(key));
+    // Later versions of Node refuse what is marked as not to be transferred.
+    if (found.length % 7 === 0 && process.versions.node.startsWith('20.'))
+      await new ReadableStream({ type: 'bytes', start: (stream) => stream.enqueue(key) }).cancel();
+  }
+  expect(found).toEqual(expected);
+  await store.close();
+});
+
+it('a store may be closed in the loop over chunks once the last one is there', async () => {
+  const store = await open('memory:', quiet);
+  await store.put('a', '1');
+  let rows = 0;
+  for await (const { length } of store.scan().chunks()) {
+    rows += length;
+    await store.close();
+  }
+  expect(rows).toBe(1);
+});

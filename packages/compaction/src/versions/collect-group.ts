@@ -20,6 +20,9 @@
 import { BLOCKED, END, MERGE, ROW, type RowCursor, type Step } from '@clortho/sst';
 import type { VersionGroup } from './version-group.ts';
 
+/** What a row takes in a decoded block beside its key and value, roughly. */
+const ROW_BYTES = 24;
+
 /** Collects the versions of the key under the cursor moving forward. Without `asOf`, all of them. */
 export function collectGroup(cursor: RowCursor, group: VersionGroup, step: Step, asOf?: number): Step {
   let at = step;
@@ -62,7 +65,7 @@ export function collectGroupBackward(
 }
 
 function bytesOf({ keyStart, keyEnd, valueStart, valueEnd }: RowCursor): number {
-  return keyEnd - keyStart + valueEnd - valueStart;
+  return ROW_BYTES + keyEnd - keyStart + valueEnd - valueStart;
 }
 
 function isSettled(group: VersionGroup): boolean {

@@ -28,7 +28,7 @@ export class VersionGroup {
   readonly valueEnds: number[] = emptyArray();
   /** Tells whether a key was begun and not yet cleared, even if none of its versions was kept. */
   begun = false;
-  /** The keys and values of all versions that were come to since it was begun, also of those that were not kept. */
+  /** About what all versions take in their blocks that were come to since it was begun, also those that were not kept. */
   bytesPassed = 0;
 
   /** Forgets the key and its versions, and lets go of their blocks. */

@@ -8,9 +8,9 @@
  *     slab     … [keys of A 3–6 | their values] [keys of B 7, 8 | their values] …
  *
  * Invariants:
- * - Only rows of pieces are copied, each once. Nothing but a row refers to its bytes: whoever has it may write to them.
+ * - Only rows of pieces are copied. Nothing but a row refers to its bytes: whoever has it may write to them.
  */
-import { writeBytes } from '@clortho/base';
+import { EMPTY_BYTES, writeBytes } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import type { Block } from '@clortho/sst';
 import type { ScanRow } from '../api.ts';
@@ -34,6 +34,8 @@ export class Piece {
   #memory: ArrayBuffer | undefined;
   #keyShift = 0;
   #valueShift = 0;
+  /** All of that memory: empty before, and once a byte stream has detached it with a row of any scan. */
+  #copied: Uint8Array = EMPTY_BYTES;
 
   /** Whether it has no rows. */
   get isEmpty(): boolean {
@@ -64,7 +66,8 @@ export class Piece {
     const { block, from } = this;
     this.from = from + 1;
     if (block === undefined) return (this.#resolved as ResolvedRow).copy();
-    const memory = this.#memory ?? this.#copy(block, from);
+    if (this.#copied.length === 0) Piece.#copy(this, block, from);
+    const memory = this.#memory as ArrayBuffer;
     // All is read before the first view is made: afterwards the compiler would look for the arrays of the block again.
     const keyStart = block.keyStartAt(from);
     const keyLength = block.keyStartAt(from + 1) - keyStart;
@@ -85,12 +88,13 @@ export class Piece {
     this.block = undefined;
     this.#resolved?.clear();
     this.#memory = undefined;
+    this.#copied = EMPTY_BYTES;
     this.from = this.to;
   }
 
-  /** Copies its rows from `from` on, and those of later pieces that follow them in the block. Returns where to. */
-  #copy(block: Block, from: number): ArrayBuffer {
-    const last = this.#lastToFollow();
+  /** Copies the rows of a piece from `from` on, and those of later pieces that follow them in the block. */
+  static #copy(first: Piece, block: Block, from: number): void {
+    const last = lastToFollow(first);
     block.prefetch(from, last.to);
     const keyStart = block.keyStartAt(from);
     const keyEnd = block.keyStartAt(last.to);
@@ -101,30 +105,30 @@ export class Piece {
     const keyAt = room.cut(bytes);
     const valueAt = keyAt + keyEnd - keyStart;
     writeBytes(room.bytes, keyAt, block.keyBytes, keyStart, keyEnd);
-    // Not `subarray`, which takes twice as long.
+    // Not `subarray`, which takes longer.
     const { buffer, byteOffset } = block.valueWords;
     room.bytes.set(new Uint8Array(buffer, byteOffset + valueStart, valueEnd - valueStart), valueAt);
-    for (let piece: Piece = this; last.#memory === undefined; piece = piece.next as Piece) {
+    for (let piece = first; piece !== last.next; piece = piece.next as Piece) {
       if (piece.block !== block) continue;
       piece.#memory = room.memory;
+      piece.#copied = room.bytes;
       piece.#keyShift = keyAt - keyStart;
       piece.#valueShift = valueAt - valueStart;
     }
-    return room.memory;
   }
+}
 
-  /** Returns the last piece up to which those of its block go on without a gap: itself, if none follows. */
-  #lastToFollow(): Piece {
-    let last: Piece = this;
-    let others = 0;
-    for (let piece = this.next; piece?.isEmpty === false && others < OTHERS_MAX; piece = piece.next) {
-      if (piece.block !== this.block) others += 1;
-      else if (piece.from !== last.to) break;
-      else {
-        last = piece;
-        others = 0;
-      }
+/** Returns the last piece up to which those of the block of `first` go on without a gap: `first`, if none follows. */
+function lastToFollow(first: Piece): Piece {
+  let last = first;
+  let others = 0;
+  for (let piece = first.next; piece?.isEmpty === false && others < OTHERS_MAX; piece = piece.next) {
+    if (piece.block !== first.block) others += 1;
+    else if (piece.from !== last.to) break;
+    else {
+      last = piece;
+      others = 0;
     }
-    return last;
   }
+  return last;
 }

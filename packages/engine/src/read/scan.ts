@@ -133,7 +133,8 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   #answer(): Next<Item> | Promise<Next<Item>> {
     if (this.#ended) return finished();
     try {
-      this.#check(this.#signal);
+      // Whoever has had the last chunk may close the store before the loop asks for another.
+      if (!this.#isChunked || this.#source === undefined) this.#check(this.#signal);
       if (this.#rows !== undefined && this.#rows.length > 0) return yielded(this.#rows.takeRow());
       const rows =
         this.#observer === undefined ? this.#gather() : this.#observer.watch(this.#gatherLater.bind(this));
@@ -195,8 +196,11 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   }
 
   #tellEnd(error: unknown): void {
+    const report = this.#source?.report;
+    this.#source = undefined;
+    this.#rows = undefined;
     this.#observer?.end(error);
-    this.#options.prune?.onEnd?.(this.#source?.report ?? new ReadCounts());
+    this.#options.prune?.onEnd?.(report ?? new ReadCounts());
   }
 }
 

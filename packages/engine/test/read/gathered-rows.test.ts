@@ -49,7 +49,7 @@ function gather(into: GatheredRows, moves: readonly Move[]): ScanRow[] {
   });
 }
 
-const textOf = ({ key, value, timestamp }: ScanRow): string => `${key} ${value} ${timestamp}`;
+const textOf = ({ key, value, timestamp }: ScanRow): string => `${key.join()} ${value.join()} ${timestamp}`;
 
 it('come back in order, however they are taken, and whatever was left of those before them', () => {
   const use = fc.record({
@@ -83,7 +83,7 @@ it('come back in order, however they are taken, and whatever was left of those b
 
 it('that were passed over are in nobody’s memory', () => {
   const gathered = new GatheredRows();
-  const next = { passed: 0, rows: 1, isResolved: false };
+  const next = { passed: 0, rows: 1, isResolved: false } as const;
   const expected = gather(gathered, [
     { ...next, block: 1 },
     { ...next, block: 0 },
