@@ -11,9 +11,11 @@
  */
 import { writeBytes } from '@clortho/base';
 import type { Integers } from '../column/integers.ts';
-import { KEY_START, type Keys, keysWeight, ROW_NUMBERS, VALUE_START } from '../column/keys.ts';
+import { type Keys, keysWeight, ROW_TABLE } from '../column/keys.ts';
 import { countBefore, hasKeyAt, likelyRowOf } from '../column/search-keys.ts';
 import { NEVER, PUT, type RowKind } from '../row.ts';
+
+const { KEY_START, ROW_NUMBERS, VALUE_START } = ROW_TABLE;
 
 /** What an object and its typed arrays cost besides their elements, roughly. */
 const OVERHEAD_BYTES = 680;

@@ -5,8 +5,10 @@
  *     input 0   [ b . e . . ]        chosen    block   1  0  1  1  0
  *     input 1   [ a . c d . ]                  row     0  0  2  3  2
  */
-import { KEY_START, ROW_NUMBERS, VALUE_START } from '../column/keys.ts';
+import { ROW_TABLE } from '../column/keys.ts';
 import type { Block } from './block.ts';
+
+const { KEY_START, ROW_NUMBERS, VALUE_START } = ROW_TABLE;
 
 const ROWS_MAX = 256;
 const BYTES_MAX = 32 * 1024;

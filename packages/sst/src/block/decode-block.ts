@@ -5,7 +5,7 @@
  */
 
 import { decodeIntegers, writeStarts } from '../column/integers.ts';
-import { decodeKeys, ROW_NUMBERS, VALUE_START } from '../column/keys.ts';
+import { decodeKeys, ROW_TABLE } from '../column/keys.ts';
 import { checkOrder } from '../column/order.ts';
 import { SCRATCH, scratchNumbers } from '../column/scratch.ts';
 import { decodeTimestamps } from '../column/timestamps.ts';
@@ -14,6 +14,8 @@ import { MERGE, PUT } from '../row.ts';
 import { corruptSection, type Section, takeVarint } from '../section.ts';
 import { Block } from './block.ts';
 import type { WorkMemory } from './work-memory.ts';
+
+const { ROW_NUMBERS, VALUE_START } = ROW_TABLE;
 
 const valueRoom = (count: number): Float64Array => scratchNumbers(SCRATCH.valueLengths, count);
 

@@ -49,14 +49,22 @@ export interface Keys {
   readonly keyBytes: Uint8Array;
 }
 
-/** How many numbers {@link Keys.table} has of each row; the first is the window. */
-export const ROW_NUMBERS = 3;
-/** Of every so many rows the window is there once more, behind the others. */
-export const FENCE_ROWS = 16;
-/** The place of the key's start among the numbers of a row. */
-export const KEY_START = 1;
-/** The place of the value's start among the numbers of a row. */
-export const VALUE_START = 2;
+/**
+ * The layout of {@link Keys.table}. Modules take it apart into constants of their own: V8 compiles those in, whereas it loads, checks and
+ * multiplies by one that is exported at every use.
+ */
+export const ROW_TABLE = {
+  /** How many numbers it has of each row; the first is the window. */
+  ROW_NUMBERS: 3,
+  /** The place of the key's start among the numbers of a row. */
+  KEY_START: 1,
+  /** The place of the value's start among them. */
+  VALUE_START: 2,
+  /** Of every so many rows the window is there once more, behind the others. */
+  FENCE_ROWS: 16,
+} as const;
+
+const { FENCE_ROWS, KEY_START, ROW_NUMBERS } = ROW_TABLE;
 
 /** Returns where key `row` begins in the bytes; for `rows`, where the last one ends. */
 export function keyStartAt(keys: Keys, row: number): number {

@@ -2,7 +2,9 @@
 import { compareSlices } from '@clortho/base';
 import { corruptSection, type Section } from '../section.ts';
 import { type Integers, integerAt } from './integers.ts';
-import { KEY_START, type Keys, ROW_NUMBERS } from './keys.ts';
+import { type Keys, ROW_TABLE } from './keys.ts';
+
+const { KEY_START, ROW_NUMBERS } = ROW_TABLE;
 
 /**
  * Checks that rows ascend strictly by (key ascending, timestamp descending). Returns whether every key has one row only.

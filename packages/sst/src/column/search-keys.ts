@@ -6,7 +6,9 @@
  */
 import { compareSlices } from '@clortho/base';
 import { type Integers, integerAt } from './integers.ts';
-import { FENCE_ROWS, KEY_START, type Keys, ROW_NUMBERS, windowOf } from './keys.ts';
+import { type Keys, windowOf, ROW_TABLE } from './keys.ts';
+
+const { FENCE_ROWS, KEY_START, ROW_NUMBERS } = ROW_TABLE;
 
 /**
  * Returns how many rows come before the place (key, timestamp), the row at that very place counting if `inclusive`.
