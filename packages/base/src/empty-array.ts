@@ -11,3 +11,8 @@ const NOTHING: readonly never[] = [];
 export function emptyArray<T>(): T[] {
   return NOTHING.slice();
 }
+
+/** Returns an array of the items, made as that of {@link emptyArray} is, and with no room for more. */
+export function arrayOf<T>(...items: T[]): T[] {
+  return items;
+}

@@ -20,7 +20,7 @@ export {
 export { checksum } from './checksum.ts';
 export { type Clock, type SleepOptions, systemClock } from './clock.ts';
 export type { Cursor } from './cursor.ts';
-export { emptyArray } from './empty-array.ts';
+export { arrayOf, emptyArray } from './empty-array.ts';
 export { ClorthoError, type ErrorCode, isClorthoError } from './errors.ts';
 export { freeMemory } from './free-memory.ts';
 export { type Hash64, hash32, hashBytes, hashWords } from './hash.ts';

@@ -25,7 +25,17 @@ export const BEST = 'best peer';
 const CACHE_MIB = 256 + 64;
 const RSS_MIB_BESIDE_CACHE = 150;
 const STALL_MS_MOST = 10;
-const READS = ['get', 'get-sync', 'missing', 'missing-sync', 'get-many', 'scan', 'scan-50', 'scan-50-chunks'];
+const READS = [
+  'get',
+  'get-sync',
+  'missing',
+  'missing-sync',
+  'get-many',
+  'scan',
+  'scan-chunks',
+  'scan-50',
+  'scan-50-chunks',
+];
 const COMMITS = ['durable-8', 'durable-1'];
 const MIXED = ['ycsb-a', 'ycsb-b', 'ycsb-c', 'ycsb-d', 'ycsb-e', 'ycsb-f', 'p99-beside'];
 
@@ -60,5 +70,7 @@ export const BARS: readonly Bar[] = [
   ...[...READS, ...COMMITS, ...MIXED].map(
     (workload): Bar => ({ workload, measure: 'rssMiB', most: CACHE_MIB + RSS_MIB_BESIDE_CACHE }),
   ),
-  ...[...READS, ...COMMITS].map((workload): Bar => ({ workload, measure: 'stallMs', most: STALL_MS_MOST })),
+  ...[...READS, 'latest', 'as-of', ...COMMITS].map(
+    (workload): Bar => ({ workload, measure: 'stallMs', most: STALL_MS_MOST }),
+  ),
 ];

@@ -185,6 +185,18 @@ export function checkReadNames(options: ReadOptions): void {
   if (!isUsual) checkNames(options, 'read');
 }
 
+/**
+ * As {@link checkReadNames}, of a scan.
+ *
+ * @throws {ClorthoError} `CLORTHO_INVALID`.
+ */
+export function checkScanNames(options: ScanOptions): void {
+  let isUsual = typeof options === 'object' && options !== null;
+  for (const name in options)
+    isUsual &&= name === 'gte' || name === 'lt' || name === 'prefix' || name === 'limit';
+  if (!isUsual) checkNames(options, 'scan');
+}
+
 function refuse(name: string, kind: Kind): void {
   const known = [...KNOWN[kind]];
   const meant = known.find((each) => each.toLowerCase() === name.toLowerCase());

@@ -2,7 +2,7 @@
 import { ClorthoError, intervalOf, type KeyInterval } from '@clortho/base';
 import type { Bytes, HistoryOptions, KeyRange, ScanOptions } from '../api.ts';
 import { keyBytes, owned } from './bytes.ts';
-import { checkNames } from './known-options.ts';
+import { checkNames, checkScanNames } from './known-options.ts';
 import { ownedTime } from './time.ts';
 
 /**
@@ -72,7 +72,7 @@ class OwnedScan implements ScanOptions {
 
 /** Returns the options of a scan for a call that looks at them only later. */
 export function ownedScan(options: ScanOptions): ScanOptions {
-  checkNames(options, 'scan');
+  checkScanNames(options);
   if (options.prune !== undefined) checkNames(options.prune, 'prune');
   return new OwnedScan(options);
 }

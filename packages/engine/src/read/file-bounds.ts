@@ -56,7 +56,7 @@ export function currentWithin(
   current: readonly FileEntry[],
   { start, end }: KeyInterval,
 ): readonly FileEntry[] {
+  if (end !== undefined) return current.slice(...spanOf(current, { lower: start, upper: end }));
   const first = firstReaching(current, start);
-  const last = end === undefined ? current.length : spanOf(current, { lower: start, upper: end })[1];
-  return first === 0 && last === current.length ? current : current.slice(first, last);
+  return first === 0 ? current : current.slice(first);
 }

@@ -85,11 +85,11 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     return this.#enter(this.#files.length - 1, last);
   }
 
-  seek(key: Uint8Array, timestamp?: number): Step {
+  seek(key: Uint8Array, timestamp?: number, rowsWanted?: number): Step {
     this.#forward = true;
     let index = 0;
     while (index < this.#files.length && !isBelowUpper(this.#files[index] as FileEntry, key)) index += 1;
-    return this.#enter(index, (cursor) => cursor.seek(key, timestamp));
+    return this.#enter(index, (cursor) => cursor.seek(key, timestamp, rowsWanted));
   }
 
   seekBefore(key: Uint8Array): Step {

@@ -330,7 +330,15 @@ export class RangeScan {
       if (isEmptyInterval(interval)) continue;
       const target = this.#targetOf(position);
       const report = this.#report;
-      this.#shard = new ShardScan({ target, interval, reverse, report, mayMatch: prune?.mayMatch });
+      const rowsWanted = this.#rowsMax;
+      this.#shard = new ShardScan({
+        target,
+        interval,
+        reverse,
+        rowsWanted,
+        report,
+        mayMatch: prune?.mayMatch,
+      });
       return this.#shard;
     }
     return undefined;

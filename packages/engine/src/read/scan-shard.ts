@@ -53,6 +53,8 @@ export interface ShardRange {
   readonly target: LookupTarget;
   readonly interval: KeyInterval;
   readonly reverse: boolean;
+  /** How many rows the first fill asks for. */
+  readonly rowsWanted: number;
   readonly report: PruneReport;
   /** Skips files and blocks by their statistics. */
   readonly mayMatch: MayMatch | undefined;
@@ -96,7 +98,7 @@ export class ShardScan {
     this.#cursor = (this.#only ?? this.#merged) as RowCursor;
     const rangeDeletes = rangeDeletesOf(target.tables, target.files.delta);
     if (rangeDeletes !== BLOCKED) this.#setRules(rangeDeletes);
-    this.#step = seekStart(this.#cursor, interval, reverse);
+    this.#step = this.#seekStart(range.rowsWanted);
   }
 
   /** Delta files of which all or some rows may have been skipped. */
@@ -163,6 +165,12 @@ export class ShardScan {
     this.#sources.close();
   }
 
+  #seekStart(rowsWanted: number): Step {
+    const { start, end } = this.#interval;
+    if (this.#reverse) return end === undefined ? this.#cursor.seekLast() : this.#cursor.seekBefore(end);
+    return this.#only?.seek(start, Number.POSITIVE_INFINITY, rowsWanted) ?? this.#cursor.seek(start);
+  }
+
   async #loadRules(signal: AbortSignal | undefined): Promise<void> {
     const { tables, files } = this.#target;
     this.#setRules(await abortable(loadRangeDeletes(tables, files.delta), signal));
@@ -216,11 +224,6 @@ export class ShardScan {
     }
     return this.#boundedEnd;
   }
-}
-
-function seekStart(cursor: RowCursor, { start, end }: KeyInterval, reverse: boolean): Step {
-  if (!reverse) return cursor.seek(start);
-  return end === undefined ? cursor.seekLast() : cursor.seekBefore(end);
 }
 
 function isWithin(cursor: RowCursor, { start, end }: KeyInterval, reverse: boolean): boolean {

@@ -15,7 +15,7 @@
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
  *   however far the scan got. Files behind the end of a scan that was left are neither.
  */
-import { emptyArray, type KeyInterval } from '@clortho/base';
+import { arrayOf, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import type { BlockCursor, CollectorDefinition, MayMatch, SstCursor, Statistics } from '@clortho/sst';
 import type { PruneReport } from '../api.ts';
@@ -27,6 +27,7 @@ import type { LookupTarget } from './lookup.ts';
 import { isSuperseded, type ReadTime } from './read-time.ts';
 
 const NO_FILES: readonly FileEntry[] = [];
+const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
 
 /** The sources of a scan of one shard. */
 export class ShardCursor {
@@ -34,7 +35,7 @@ export class ShardCursor {
   readonly hidden: readonly FileEntry[];
   /** Whether only files of Current are read: then no key has more than one row. */
   readonly isCurrentOnly: boolean;
-  readonly #inputs: (SstCursor | LevelCursor)[] = emptyArray();
+  #inputs = NO_INPUTS;
   readonly #report: PruneReport;
   readonly #mayMatch: MayMatch | undefined;
 
@@ -101,11 +102,13 @@ export class ShardCursor {
   #add(tables: Tables, lane: Readonly<Lane>): void {
     // A file that is open needs nobody to open it.
     const sst = lane.length === 1 ? tables.get(lane[0]) : undefined;
-    this.#inputs.push(
+    const input =
       sst === undefined
         ? new LevelCursor(tables, lane, this.#report, this.#mayMatch)
-        : cursorWithin(sst, lane[0], this.#mayMatch),
-    );
+        : cursorWithin(sst, lane[0], this.#mayMatch);
+    // Mostly it is the only one, and the first push would make room for 17.
+    if (this.#inputs === NO_INPUTS) this.#inputs = arrayOf(input);
+    else this.#inputs.push(input);
   }
 }
 

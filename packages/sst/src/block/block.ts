@@ -187,10 +187,10 @@ export class Block implements Keys {
   /**
    * Returns the first row of a key above `key`, or of `key` itself with a timestamp at or below `timestamp`;
    * `rows` if there is none. With `Infinity` that is the first row of a key at or above, with `-Infinity` of a
-   * key above.
+   * key above. `rowsWanted` changes no answer: the memory of so many rows from there on is fetched beside the search.
    */
-  lowerBound(key: Uint8Array, timestamp: number): number {
-    const row = this.#likelyRowOf(key);
+  lowerBound(key: Uint8Array, timestamp: number, rowsWanted = 1): number {
+    const row = this.#likelyRowOf(key, rowsWanted);
     const isInTime = timestamp === Number.POSITIVE_INFINITY || this.timestampAt(row) <= timestamp;
     if (isInTime && hasKeyAt(this, row, key)) return row;
     return countBefore(this, this.#timestamps, key, timestamp, false);
@@ -198,14 +198,18 @@ export class Block implements Keys {
 
   /** Returns the first row of `key`; if it has none, `~row` of the row that it would be. */
   find(key: Uint8Array): number {
-    const likely = this.#likelyRowOf(key);
+    const likely = this.#likelyRowOf(key, 1);
     if (hasKeyAt(this, likely, key)) return likely;
     const row = countBefore(this, this.#timestamps, key, Number.POSITIVE_INFINITY, false);
     return row < this.rows && hasKeyAt(this, row, key) ? row : ~row;
   }
 
-  /** Returns {@link likelyRowOf}. What is read of that row next is fetched beside the search. */
-  #likelyRowOf(key: Uint8Array): number {
+  /**
+   * Returns {@link likelyRowOf}. What is read next, of so many rows from there on, is fetched beside the search: most of the wait for a page
+   * that was not used lately is for its address, and several are found at once. The rows are taken to be as long as the first, for to look
+   * where they end would be one wait more.
+   */
+  #likelyRowOf(key: Uint8Array, rowsWanted: number): number {
     const { table, keyBytes, valueBytes, valueWords } = this;
     fetched[0] =
       (table[table.length - 1] as number) +
@@ -214,14 +218,26 @@ export class Block implements Keys {
       valueWords.getUint8(0) +
       (this.#timestampValues?.length ?? 0);
     const row = likelyRowOf(this, key);
+    const count = Math.min(rowsWanted, this.rows - row);
     const start = this.valueStartAt(row);
-    const end = this.valueStartAt(row + 1);
+    const end = Math.min(start + count * (this.valueStartAt(row + 1) - start), valueBytes.length);
     if (start < end)
       fetched[0] =
         valueWords.getUint8(start) +
         valueWords.getUint8((start + end) >>> 1) +
         valueWords.getUint8(end - 1) +
         this.timestampAt(row);
+    if (count > 1) {
+      const keyStart = this.keyStartAt(row);
+      const keyEnd = Math.min(keyStart + count * (this.keyStartAt(row + 1) - keyStart), keyBytes.length);
+      if (keyStart < keyEnd)
+        fetched[0] =
+          (keyBytes[keyStart] as number) +
+          (keyBytes[(keyStart + keyEnd) >>> 1] as number) +
+          (keyBytes[keyEnd - 1] as number) +
+          this.keyStartAt(row + count) +
+          this.timestampAt(row + count - 1);
+    }
     return row;
   }
 }

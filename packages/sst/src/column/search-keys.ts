@@ -6,7 +6,7 @@
  */
 import { compareSlices } from '@clortho/base';
 import { type Integers, integerAt } from './integers.ts';
-import { type Keys, windowOf, ROW_TABLE } from './keys.ts';
+import { type Keys, ROW_TABLE, windowOf } from './keys.ts';
 
 const { FENCE_ROWS, KEY_START, ROW_NUMBERS } = ROW_TABLE;
 

@@ -9,6 +9,8 @@ export interface BlockCursor extends RowCursor {
   /** Which row of the block it stands on, and where those end that it may show. */
   readonly row: number;
   readonly rowEnd: number;
+  /** As {@link RowCursor.seek}. Who tells how many rows are wanted from there on has them a little sooner. */
+  seek(key: Uint8Array, timestamp?: number, rowsWanted?: number): Step;
   /** Moves to another row that it may show. */
   moveTo(row: number): Step;
 }

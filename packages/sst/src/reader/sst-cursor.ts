@@ -85,6 +85,7 @@ export class SstCursor implements BlockCursor {
   #wishOrdinal = -1;
   #wishKey: Uint8Array = EMPTY_BYTES;
   #wishTimestamp = 0;
+  #wishRows = 1;
 
   /** Made by {@link Sst.cursor}; returns to `pool`, if there is one, when it is released. */
   constructor(
@@ -131,9 +132,10 @@ export class SstCursor implements BlockCursor {
     return this.#arrive(this.#endBlock - 1, LAST);
   }
 
-  seek(key: Uint8Array, timestamp: number = Number.POSITIVE_INFINITY): Step {
+  seek(key: Uint8Array, timestamp: number = Number.POSITIVE_INFINITY, rowsWanted = 1): Step {
     this.#wishKey = key;
     this.#wishTimestamp = timestamp;
+    this.#wishRows = rowsWanted;
     const ordinal = this.#index.find(key, timestamp);
     return ordinal < this.#firstBlock
       ? this.#arrive(this.#firstBlock, FIRST)
@@ -243,7 +245,7 @@ export class SstCursor implements BlockCursor {
     if (wish === FIRST) return this.#rowStart;
     if (wish === LAST) return this.#rowEnd - 1;
     if (wish === LOWER_BOUND)
-      return Math.max(this.#rowStart, block.lowerBound(this.#wishKey, this.#wishTimestamp));
+      return Math.max(this.#rowStart, block.lowerBound(this.#wishKey, this.#wishTimestamp, this.#wishRows));
     return Math.min(this.#rowEnd, block.lowerBound(this.#wishKey, Number.POSITIVE_INFINITY)) - 1;
   }
 

@@ -95,3 +95,16 @@ it('rows are copied behind those that are there', () => {
     }),
   );
 });
+
+it('the lower bound is the same however many rows are wanted from there on', () => {
+  const keys = rowOf([PUT], [NEVER]).map(({ key }) => key);
+  const times = fc.constantFrom(Number.NEGATIVE_INFINITY, 2, Number.POSITIVE_INFINITY);
+  const counts = fc.oneof(fc.nat(20), fc.double());
+  fc.assert(
+    fc.property(rowsArbitrary, keys, times, counts, (rows, key, timestamp, rowsWanted) => {
+      const before = rows.filter((row) => (compareBytes(row.key, key) || timestamp - row.timestamp) < 0);
+      expect(blockOf(rows).lowerBound(key, timestamp, rowsWanted)).toBe(before.length);
+    }),
+    { numRuns: 3000 },
+  );
+});

@@ -1,0 +1,25 @@
+/** Prints how many bytes are kept by each scan that was left after its first row. Run with `--expose-gc`. */
+import { open } from '@clortho/engine';
+
+const SCANS = 200;
+const ROWS = 1000;
+
+function usedBytes() {
+  // The second waits until the buffers that the first found dead are freed.
+  globalThis.gc();
+  globalThis.gc();
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
+}
+
+const store = await open('memory:', { compaction: 'manual' });
+await store.write(
+  Array.from({ length: ROWS }, (_, row) => ({ type: 'put', key: `key${row}`, value: 'value' })),
+);
+const before = usedBytes();
+// Backward, every row is a piece of its own.
+const scans = Array.from({ length: SCANS }, () => store.scan({ limit: ROWS, reverse: true }));
+for (const scan of scans) for await (const _ of scan) break;
+const kept = usedBytes() - before;
+await store.close();
+process.stdout.write(`${kept / scans.length}\n`);
