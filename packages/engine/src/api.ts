@@ -132,6 +132,16 @@ export interface ScanOptions extends ReadOptions, KeyRange {
   readonly prune?: Prune | undefined;
 }
 
+/** Options of {@link Scan.chunks}. */
+export interface ChunkOptions {
+  /**
+   * Whether a chunk is written over the one before, which is about twice as fast and leaves next to no garbage. A chunk, and all views
+   * of it, are good only until the next one is asked for then: copy what is kept, or given to something that reads it later. `false`
+   * by default.
+   */
+  readonly reuse?: boolean | undefined;
+}
+
 /** Options of {@link Store.warm}. */
 export interface WarmOptions extends KeyRange, CallOptions {
   readonly family?: string | undefined;

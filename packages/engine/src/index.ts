@@ -37,6 +37,7 @@ export type {
 export type {
   Bytes,
   CallOptions,
+  ChunkOptions,
   CommitToken,
   DelOptions,
   HistoryEntry,

@@ -4,7 +4,15 @@ import { getEventListeners } from 'node:events';
 import { compareBytes } from '@clortho/base';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type OpenOptions, open, type ScanOptions, type ScanRow, type Store } from '../src/index.ts';
+import {
+  type ChunkOptions,
+  type OpenOptions,
+  open,
+  type ScanChunk,
+  type ScanOptions,
+  type ScanRow,
+  type Store,
+} from '../src/index.ts';
 import { codeOf, text } from './support/answers.ts';
 import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
 
@@ -18,12 +26,18 @@ async function collect(rows: AsyncIterable<ScanRow>): Promise<ScanRow[]> {
   return all;
 }
 
-async function collectChunks(store: Store, options: ScanOptions): Promise<ScanRow[]> {
+function copyOf({ key, value, timestamp }: ScanRow): ScanRow {
+  return { key: key.slice(), value: value.slice(), timestamp };
+}
+
+async function collectChunks(store: Store, options: ScanOptions, reuse = false): Promise<ScanRow[]> {
   const all: ScanRow[] = [];
-  for await (const chunk of store.scan(options).chunks()) {
+  for await (const chunk of store.scan(options).chunks({ reuse })) {
     expect(chunk.keyStarts).toHaveLength(chunk.length + 1);
     expect(chunk.valueStarts).toHaveLength(chunk.length + 1);
-    for (let row = 0; row < chunk.length; row += 1) all.push(chunk.row(row));
+    for (let row = 0; row < chunk.length; row += 1) all.push(reuse ? copyOf(chunk.row(row)) : chunk.row(row));
+    // The next chunk must not count on what it is written over.
+    if (reuse) new Uint8Array(chunk.keyBytes.buffer).fill(0xff);
   }
   return all;
 }
@@ -109,7 +123,8 @@ describe('rows and chunks', () => {
         const options = { gte: keyOf(from), lt: keyOf(from + length), limit, reverse, asOf };
         const rows = await collect(store.scan(options));
         expect(rows.map(({ key, value }) => `${text(key)}=${text(value)}`)).toEqual(present.slice(0, limit));
-        expect(shown(await collectChunks(store, options))).toEqual(shown(rows));
+        for (const reuse of [false, true])
+          expect(shown(await collectChunks(store, options, reuse))).toEqual(shown(rows));
       }),
       { numRuns: 150 },
     );
@@ -395,6 +410,59 @@ it('a scan goes on when a byte stream has detached the memory of its rows', asyn
   }
   expect(found).toEqual(expected);
   await store.close();
+});
+
+describe('chunks that are reused', () => {
+  const ROWS = 10_000;
+  const keys = Array.from({ length: ROWS }, (_, row) => keyOf(row));
+  let store: Store;
+  beforeAll(async () => {
+    store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
+    await store.write(keys.map((key) => ({ type: 'put', key, value: key })));
+    await collect(store.scan());
+  });
+  afterAll(() => store.close());
+
+  const keysOf = (chunk: ScanChunk) => Array.from({ length: chunk.length }, (_, row) => text(chunk.key(row)));
+
+  it('lie in one piece of memory, which no other scan has, and the last one stays as it is', async () => {
+    const memories = new Set<ArrayBufferLike>();
+    let last: ScanChunk | undefined;
+    for await (last of store.scan({ limit: ROWS }).chunks({ reuse: true })) {
+      memories.add(last.keyBytes.buffer);
+      for await (const { keyBytes } of store.scan({ limit: 1000 }).chunks({ reuse: true }))
+        expect(memories.has(keyBytes.buffer)).toBe(false);
+    }
+    expect(memories.size).toBe(1);
+    expect(keysOf(last as ScanChunk)).toEqual(keys.slice(-(last as ScanChunk).length));
+  });
+
+  it('may be transferred all the same', async () => {
+    const found: (string | undefined)[] = [];
+    for await (const chunk of store.scan().chunks({ reuse: true })) {
+      found.push(...keysOf(chunk));
+      structuredClone(undefined, { transfer: [chunk.keyBytes.buffer as ArrayBuffer] });
+      expect(chunk.keyBytes).toHaveLength(0);
+    }
+    expect(found).toEqual(keys);
+  });
+
+  it('have the rows that a predicate takes, and leave alone what it was shown', async () => {
+    const seen: Uint8Array[] = [];
+    const where = ({ key }: ScanRow): boolean => seen.push(key) % 2 === 0;
+    const rows = await collectChunks(store, { prune: { mayMatch: () => true, where } }, true);
+    expect(rows.map(({ key }) => text(key))).toEqual(keys.filter((_, row) => row % 2 === 1));
+    expect(seen.map(text)).toEqual(keys);
+  });
+
+  it.each([{ reuse: 'false' }, { reuse: 1 }, { Reuse: true }, { limit: 1 }, true, null])(
+    'are not asked for by %j, and the scan can still be read',
+    async (options) => {
+      const scan = store.scan({ limit: 3 });
+      expect(await codeOf(() => scan.chunks(options as ChunkOptions))).toBe('CLORTHO_INVALID');
+      expect(await collect(scan)).toHaveLength(3);
+    },
+  );
 });
 
 it('a store may be closed in the loop over chunks once the last one is there', async () => {

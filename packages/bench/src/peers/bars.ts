@@ -33,6 +33,7 @@ const READS = [
   'get-many',
   'scan',
   'scan-chunks',
+  'scan-reused',
   'scan-50',
   'scan-50-chunks',
 ];

@@ -57,6 +57,8 @@ export interface Driver {
   scan(visit: Visit): Promise<void>;
   /** Looks at all rows in chunks or by a cursor, where that is another way and faster. */
   scanChunks?(look: Look): Promise<void>;
+  /** The same with every chunk written over the one before, where a store can be told so. */
+  scanReusedChunks?(look: Look): Promise<void>;
   /** Visits `count` rows from `key` on. */
   scanFrom(key: Key, count: number, visit: Visit): Promise<void>;
   /** The same by chunks, where {@link scanFrom} goes row by row and that is another way. */

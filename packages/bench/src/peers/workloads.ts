@@ -116,6 +116,7 @@ export const GROUPS: readonly Group[] = [
       rate('get-many', 'getMany(100)', 'keys'),
       rate('scan', 'full scan; Clortho: `for await`', 'rows'),
       rate('scan-chunks', 'full scan in chunks', 'rows'),
+      rate('scan-reused', 'full scan in chunks that are reused', 'rows'),
       { ...rate('scan-50', 'scans of 50; Clortho: `for await`', 'scans'), rounds: 21 },
       { ...rate('scan-50-chunks', 'scans of 50 in chunks', 'scans'), rounds: 7 },
     ],

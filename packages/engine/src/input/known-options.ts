@@ -5,6 +5,7 @@
  */
 import { ClorthoError } from '@clortho/base';
 import type {
+  ChunkOptions,
   DelOptions,
   HistoryOptions,
   Operation,
@@ -49,6 +50,7 @@ type Kind =
   | 'read'
   | 'peek'
   | 'scan'
+  | 'chunk'
   | 'prune'
   | 'history'
   | 'warm'
@@ -81,6 +83,7 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
   read: namesOf<ReadOptions>(read),
   peek: namesOf<Pick<ReadOptions, 'family'>>({ family: true }),
   scan: namesOf<ScanOptions>({ ...read, ...range, reverse: true, limit: true, prune: true }),
+  chunk: namesOf<ChunkOptions>({ reuse: true }),
   prune: namesOf<Prune>({ mayMatch: true, where: true, onEnd: true }),
   history: namesOf<HistoryOptions>({ family: true, from: true, to: true, atLeast: true, signal: true }),
   warm: namesOf<WarmOptions>({ ...range, family: true, onProgress: true, signal: true }),

@@ -1,6 +1,6 @@
 /** Key ranges as users of a store write them. */
 import { ClorthoError, intervalOf, type KeyInterval } from '@clortho/base';
-import type { Bytes, HistoryOptions, KeyRange, ScanOptions } from '../api.ts';
+import type { Bytes, ChunkOptions, HistoryOptions, KeyRange, ScanOptions } from '../api.ts';
 import { keyBytes, owned } from './bytes.ts';
 import { checkNames, checkScanNames } from './known-options.ts';
 import { ownedTime } from './time.ts';
@@ -28,10 +28,19 @@ export function keyIntervalOf({ gte, gt, lte, lt, prefix }: KeyRange): KeyInterv
  * @throws {ClorthoError} `CLORTHO_INVALID`.
  */
 export function checkOrder({ reverse, limit }: Pick<ScanOptions, 'reverse' | 'limit'>): void {
-  if (reverse !== undefined && typeof reverse !== 'boolean')
-    throw new ClorthoError('CLORTHO_INVALID', `reverse is true or false: reverse=${String(reverse)}`);
+  checkFlag(reverse, 'reverse');
   if (limit !== undefined && !(typeof limit === 'number' && limit >= 0))
     throw new ClorthoError('CLORTHO_INVALID', `limit is a number from zero: limit=${String(limit)}`);
+}
+
+/**
+ * Throws unless the options of chunks are what their type says.
+ *
+ * @throws {ClorthoError} `CLORTHO_INVALID`.
+ */
+export function checkChunkOptions(options: ChunkOptions): void {
+  checkNames(options, 'chunk');
+  checkFlag(options.reuse, 'reuse');
 }
 
 /** Returns a range with its bounds copied and not yet checked, for a call that looks at them only later. */
@@ -81,6 +90,11 @@ export function ownedScan(options: ScanOptions): ScanOptions {
 export function ownedHistory(options: HistoryOptions): HistoryOptions {
   checkNames(options, 'history');
   return { ...options, from: ownedTime(options.from), to: ownedTime(options.to) };
+}
+
+function checkFlag(flag: boolean | undefined, name: string): void {
+  if (flag !== undefined && typeof flag !== 'boolean')
+    throw new ClorthoError('CLORTHO_INVALID', `${name} is true or false: ${name}=${String(flag)}`);
 }
 
 function boundBytes(bound: Bytes | undefined, what: string): Uint8Array | undefined {

@@ -10,6 +10,7 @@
 import type { Resolved } from '@clortho/compaction';
 import type { Block, ChosenRows } from '@clortho/sst';
 import type { ScanRow } from '../api.ts';
+import type { ChunkMemory } from './chunk-memory.ts';
 import { Piece } from './piece.ts';
 import type { KeySlice } from './resolved-row.ts';
 import { ScanChunk } from './scan-chunk.ts';
@@ -67,8 +68,8 @@ export class GatheredRows {
   }
 
   /** Takes all rows, of which there is at least one, and of which none was taken by itself. */
-  takeChunk(): ScanChunk {
-    const chunk = new ScanChunk(this.length, this.#keyBytes, this.bytes - this.#keyBytes);
+  takeChunk(memory?: ChunkMemory): ScanChunk {
+    const chunk = new ScanChunk(this.length, this.#keyBytes, this.bytes - this.#keyBytes, memory);
     for (let piece = this.#first, row = 0; row < chunk.length; piece = piece.next as Piece) {
       piece.copyInto(chunk, row);
       row += piece.to - piece.from;

@@ -1,13 +1,14 @@
 /** Rows of a scan as columns. */
 import type { OwnBytes, ScanRow } from '../api.ts';
+import type { ChunkMemory } from './chunk-memory.ts';
 import { scanRow } from './scan-items.ts';
 
 /**
  * Rows next to each other in the order of a scan. Row `i` has the key `keyBytes[keyStarts[i], keyStarts[i + 1])`, the value
  * likewise, and the timestamp `timestamps[i]`.
  *
- * The arrays belong to the caller: nothing else refers to them. They may share one piece of memory, and what
- * {@link ScanChunk.key} and {@link ScanChunk.value} return are views of it.
+ * The arrays belong to the caller: for good, or with {@link ChunkOptions.reuse} until the next chunk is asked for. They share one piece
+ * of memory, and what {@link ScanChunk.key} and {@link ScanChunk.value} return are views of it.
  */
 export class ScanChunk {
   /** How many rows there are, at least 1. */
@@ -27,11 +28,12 @@ export class ScanChunk {
   readonly #keyOffset: number;
   readonly #valueOffset: number;
 
-  /** Made by scans: columns of zeros, in one piece of memory. Five would take longer to come by than a few rows to copy. */
-  constructor(rows: number, keyBytes: number, valueBytes: number) {
+  /** Made by scans: columns to fill, in one piece of memory. Five would take longer to come by than a few rows to copy. */
+  constructor(rows: number, keyBytes: number, valueBytes: number, source?: ChunkMemory) {
     const startBytes = (rows + 1) * Uint32Array.BYTES_PER_ELEMENT;
     const timestampBytes = rows * Float64Array.BYTES_PER_ELEMENT;
-    const memory = new ArrayBuffer(timestampBytes + 2 * startBytes + keyBytes + valueBytes);
+    const bytes = timestampBytes + 2 * startBytes + keyBytes + valueBytes;
+    const memory = source?.take(bytes) ?? new ArrayBuffer(bytes);
     this.length = rows;
     this.#memory = memory;
     this.#keyOffset = timestampBytes + 2 * startBytes;
@@ -41,6 +43,8 @@ export class ScanChunk {
     this.valueStarts = new Uint32Array(memory, timestampBytes + startBytes, rows + 1);
     this.keyBytes = new Uint8Array(memory, this.#keyOffset, keyBytes);
     this.valueBytes = new Uint8Array(memory, this.#valueOffset, valueBytes);
+    this.keyStarts[0] = 0;
+    this.valueStarts[0] = 0;
   }
 
   /** Returns a key as a view. */

@@ -4,7 +4,9 @@
  * call, whether it is made or not.
  */
 import { ClorthoError } from '@clortho/base';
-import type { ScanOptions, ScanRow } from '../api.ts';
+import type { ChunkOptions, ScanOptions, ScanRow } from '../api.ts';
+import { checkChunkOptions } from '../input/range.ts';
+import { ChunkMemory } from './chunk-memory.ts';
 import type { GatheredRows } from './gathered-rows.ts';
 import { type RangeScan, ReadCounts } from './range-scan.ts';
 import type { ScanChunk } from './scan-chunk.ts';
@@ -43,7 +45,8 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   #source: RangeScan | undefined;
   /** What is handed out row by row. */
   #rows: GatheredRows | undefined;
-  #isChunked = false;
+  /** Once chunks were asked for, and until the scan ends. */
+  #chunkMemory: ChunkMemory | undefined;
   #ended = false;
   /** The call that was made last, while it is not answered. */
   #pending: Promise<unknown> | undefined;
@@ -71,14 +74,15 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
 
   /**
    * Yields the rows as chunks: columns of up to about 1,000 rows, several times as fast as rows one by one. The chunks, and
-   * all views of them, belong to the caller.
+   * all views of them, belong to the caller: for good, unless `reuse` is set.
    *
-   * @throws {ClorthoError} `CLORTHO_INVALID` if rows were read, or chunks asked for, before.
+   * @throws {ClorthoError} `CLORTHO_INVALID` if rows were read, or chunks asked for, before; or if the options are not what their type says.
    */
-  chunks(): AsyncGenerator<ScanChunk, void, undefined> {
+  chunks(options?: ChunkOptions): AsyncGenerator<ScanChunk, void, undefined> {
     if (this.#source !== undefined || this.#ended || this.#pending !== undefined || this.#isChunked)
       throw readTwice();
-    this.#isChunked = true;
+    if (options !== undefined) checkChunkOptions(options);
+    this.#chunkMemory = new ChunkMemory(options?.reuse === true);
     return new Chunks(this, () => this.#queued(this.#answer) as Promise<Next<ScanChunk>>);
   }
 
@@ -99,6 +103,10 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   /** Ends the scan. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.return();
+  }
+
+  get #isChunked(): boolean {
+    return this.#chunkMemory !== undefined;
   }
 
   /** Runs `work` after the calls that were made before, as generators do; it fails by a promise only. */
@@ -125,7 +133,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   }
 
   #nextInTurn(): Promise<Next<ScanRow>> {
-    if (this.#isChunked && !this.#ended) return Promise.reject(readTwice());
+    if (this.#isChunked) return Promise.reject(readTwice());
     return this.#queued(this.#answer) as Promise<Next<ScanRow>>;
   }
 
@@ -163,7 +171,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   #handOut(rows: GatheredRows | undefined): Next<Item> | Promise<Done> {
     if (rows === undefined) return this.#finish();
     this.#check(this.#signal);
-    if (this.#isChunked) return yielded(rows.takeChunk());
+    if (this.#isChunked) return yielded(rows.takeChunk(this.#chunkMemory));
     this.#rows = rows;
     return yielded(rows.takeRow());
   }
@@ -189,6 +197,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
   #end(reason?: unknown): Promise<void> | undefined {
     if (this.#ended) return undefined;
     this.#ended = true;
+    this.#chunkMemory = undefined;
     const closing = this.#source?.close();
     if (closing !== undefined) return closing.then(this.#tellEnd.bind(this, reason));
     this.#tellEnd(reason);

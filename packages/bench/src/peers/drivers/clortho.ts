@@ -1,6 +1,6 @@
 /** Clortho in a folder, through the public names of the engine, with its defaults. A write is always durable. */
-import { NOT_RESIDENT, type OpenOptions, open, type Store } from '@clortho/engine';
-import { CACHE_BYTES, type Driver, type Opening } from '../driver.ts';
+import { NOT_RESIDENT, type OpenOptions, open, type ScanChunk, type Store } from '@clortho/engine';
+import { CACHE_BYTES, type Driver, type Look, type Opening } from '../driver.ts';
 
 /** Opens it; kernels change some of its options. */
 export async function openClortho({ folder, keepMs }: Opening, changed: OpenOptions = {}): Promise<Driver> {
@@ -34,19 +34,8 @@ export function driverOf(store: Store): Driver {
     async scan(visit) {
       for await (const { key, value } of store.scan()) visit(key, value);
     },
-    async scanChunks(look) {
-      for await (const { length, keyStarts, valueStarts, valueBytes } of store.scan().chunks()) {
-        for (let row = 0; row < length; row += 1) {
-          const keyStart = keyStarts[row] as number;
-          const valueStart = valueStarts[row] as number;
-          look(
-            (keyStarts[row + 1] as number) - keyStart,
-            (valueStarts[row + 1] as number) - valueStart,
-            valueBytes[valueStart],
-          );
-        }
-      }
-    },
+    scanChunks: (look) => lookAt(store.scan().chunks(), look),
+    scanReusedChunks: (look) => lookAt(store.scan().chunks({ reuse: true }), look),
     async scanFrom(from, count, visit) {
       for await (const { key, value } of store.scan({ gte: from, limit: count })) visit(key, value);
     },
@@ -65,4 +54,18 @@ export function driverOf(store: Store): Driver {
     },
     close: () => store.close(),
   };
+}
+
+async function lookAt(chunks: AsyncIterable<ScanChunk>, look: Look): Promise<void> {
+  for await (const { length, keyStarts, valueStarts, valueBytes } of chunks) {
+    for (let row = 0; row < length; row += 1) {
+      const keyStart = keyStarts[row] as number;
+      const valueStart = valueStarts[row] as number;
+      look(
+        (keyStarts[row + 1] as number) - keyStart,
+        (valueStarts[row + 1] as number) - valueStart,
+        valueBytes[valueStart],
+      );
+    }
+  }
 }

@@ -16,6 +16,7 @@ const POOL = 2 ** 16;
 const WARM_UP_SHARE = 0.5;
 
 type Work = (seconds: number) => Promise<number>;
+type LookingScan = (look: Look) => Promise<void>;
 
 await beSubject(async (given) => {
   const { peer: name, folder, durable, entries, seed, seconds } = given as RunSetup;
@@ -50,6 +51,12 @@ function worksOf(driver: Driver, entries: number, seed: number): Readonly<Record
   const starts = numbers.map((number) => Math.min(number, Math.max(0, entries - SHORT_SCAN_ROWS)));
   const startKeys = Array.from(starts, (number) => keyOfNumber(number, driver.keys));
   const scanFrom = driver.scanFrom.bind(driver);
+  const lookAtRows: LookingScan = (look) =>
+    driver.scan((key, value) => look(key.length, value.length, value[0]));
+  const chunkedScans =
+    (scan: LookingScan): Work =>
+    (seconds) =>
+      repeatFor(seconds, () => lookAtAll(scan, entries));
   const shortScans =
     (scan: Driver['scanFrom']): Work =>
     (seconds) =>
@@ -87,7 +94,8 @@ function worksOf(driver: Driver, entries: number, seed: number): Readonly<Record
       return calls * MANY_KEYS;
     },
     scan: (seconds) => repeatFor(seconds, () => scanAll(driver, entries)),
-    'scan-chunks': (seconds) => repeatFor(seconds, () => lookAtAll(driver, entries)),
+    'scan-chunks': chunkedScans(driver.scanChunks?.bind(driver) ?? lookAtRows),
+    'scan-reused': driver.scanReusedChunks && chunkedScans(driver.scanReusedChunks.bind(driver)),
     'scan-50': shortScans(scanFrom),
     'scan-50-chunks': shortScans(driver.scanChunksFrom?.bind(driver) ?? scanFrom),
   };
@@ -115,16 +123,14 @@ async function scanAll(driver: Driver, entries: number): Promise<number> {
   return counted(rows, entries);
 }
 
-/** Scans all rows in chunks, or as the driver scans. */
-async function lookAtAll(driver: Driver, entries: number): Promise<number> {
+async function lookAtAll(scan: LookingScan, entries: number): Promise<number> {
   let rows = 0;
   const look: Look = (keyLength, valueLength, first) => {
     checkRow(keyLength, valueLength);
     if (first === undefined) throw new Error('a value has no first byte');
     rows += 1;
   };
-  if (driver.scanChunks !== undefined) await driver.scanChunks(look);
-  else await driver.scan((key, value) => look(key.length, value.length, value[0]));
+  await scan(look);
   return counted(rows, entries);
 }
 

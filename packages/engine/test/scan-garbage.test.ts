@@ -1,4 +1,4 @@
-/** What short scans leave behind: once they have ended, and once V8 has seen many long ones; see decisions 0037 and 0043. */
+/** What scans leave to the garbage collector; see decisions 0037, 0043 and 0045. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
@@ -16,4 +16,10 @@ it('short scans leave next to nothing in old space, however long those before th
 
 it('a scan that has ended lets go of what it had gathered', () => {
   expect(printedBy('ended-scans.js')).toBeLessThan(16 * 1024);
+});
+
+it('dead chunks are collected young, before they are enough to begin a full collection', () => {
+  const bytes = printedBy('dead-chunks.js', '--min-semi-space-size=16', '--max-semi-space-size=16');
+  // They are 5 MiB on Node 20 and 11 on Node 24; without ballast, 32 and 88.
+  expect(bytes).toBeLessThan(16 * 2 ** 20);
 });
