@@ -122,6 +122,12 @@ export const PEERS: readonly Peer[] = [
     driver: async () => (await import('./kernels/indexed-reads.ts')).openIndexedReads,
   },
   {
+    name: 'indexed-commits',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/indexed-reads.ts')).openIndexedCommits,
+  },
+  {
     name: 'hashed-reads',
     isKernel: true,
     persistent: true,

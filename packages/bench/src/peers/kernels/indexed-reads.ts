@@ -8,6 +8,7 @@ import { KEY_BYTES, VALUE_BYTES } from '../../workload/rows.ts';
 import type { Driver, Opening, Value } from '../driver.ts';
 import { openClortho } from '../drivers/clortho.ts';
 import { decodedFile } from './decoded-file.ts';
+import { openMergedCommits } from './merged-commits.ts';
 import { ownValue } from './own-value.ts';
 
 /** Half of the hash, which is made odd; the block; where the key starts; where the value does. */
@@ -18,6 +19,13 @@ export async function openIndexedReads(opening: Opening): Promise<Driver> {
   const driver = await openClortho(opening);
   const places = new Places((await decodedFile(driver)).blocks);
   return { ...driver, read: (key) => places.get(key as Uint8Array) ?? driver.read?.(key) };
+}
+
+/** Opens the same index over the least of commits and merges: both halves of a store at their best. */
+export async function openIndexedCommits(opening: Opening): Promise<Driver> {
+  const driver = await openMergedCommits(opening);
+  const places = new Places((await decodedFile(driver)).blocks);
+  return { ...driver, get: (key) => places.get(key as Uint8Array) ?? driver.get(key) };
 }
 
 /** Open addressing, at most half full. */
