@@ -1,11 +1,12 @@
 /** Kernels bound a store only if they do what they say. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { randomBelow, seededRandom } from '@clortho/base';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Key, Opening } from '../src/peers/driver.ts';
 import { importPeer, PEERS, peerNamed } from '../src/peers/peers.ts';
-import { keyOfNumber, rowsheet } from '../src/peers/run/dataset.ts';
+import { keyOfNumber, rowsheet, valueOfNumber } from '../src/peers/run/dataset.ts';
 import { writeRows } from '../src/peers/run/write-rows.ts';
 
 const sheet = rowsheet(8000, 'bytes', 1);
@@ -31,6 +32,31 @@ it.each(PEERS.filter(({ isKernel }) => isKernel))('$name reads what was loaded',
 it('merged-commits merges although nothing was due with its first commit', async () => {
   const { folder } = await loaded('merged-commits');
   expect(existsSync(join(folder, 'merged'))).toBe(true);
+});
+
+it('indexed-commits answers with what was written last, from its index, across merges of merges', async () => {
+  const opening = await loaded('merged-commits');
+  const driver = await (await importPeer(peerNamed('indexed-commits')))(opening);
+  const random = seededRandom(1);
+  const model = new Map<number, Buffer>();
+  const isMergedTwice = (): boolean =>
+    readdirSync(join(opening.folder, 'merged')).some((name) => name.includes('-2.'));
+  for (let commits = 0; commits < 60 || !isMergedTwice(); commits += 1) {
+    const rows = Array.from({ length: 20 }, () => {
+      const number = randomBelow(random, 300);
+      const value = valueOfNumber(number, random);
+      model.set(number, value);
+      return { key: keyOfNumber(number, 'bytes'), value };
+    });
+    await driver.write(rows);
+    for (const [number, value] of model) {
+      const found = (await driver.get(keyOfNumber(number, 'bytes'))) as Uint8Array;
+      expect(value.equals(found)).toBe(true);
+      // What the index leaves to the store is a view of all rows.
+      expect(found.buffer.byteLength).toBeLessThan(2 ** 20);
+    }
+  }
+  await driver.close();
 });
 
 it('searched-scans gives the rows that the store does, across blocks and at the end', async () => {

@@ -21,9 +21,12 @@ import { type Files, openCommits } from './bare-commits.ts';
 const FAN_IN = 6;
 const ROW_BYTES = KEY_BYTES + VALUE_BYTES;
 
+/** Hears of a file when it takes effect: a run, from 1 on, in place of those that it was merged from. */
+type OnFile = (bytes: Uint8Array, run: number, merged: readonly number[]) => void;
+
 /** Opens it with what was written before. */
-export function openMergedCommits(opening: Opening): Promise<Driver> {
-  return openCommits(opening, (objects) => new MergedFiles(objects));
+export function openMergedCommits(opening: Opening, onFile?: OnFile): Promise<Driver> {
+  return openCommits(opening, (objects) => new MergedFiles(objects, onFile));
 }
 
 interface SortedFile {
@@ -33,6 +36,7 @@ interface SortedFile {
 
 class MergedFiles implements Files {
   readonly #objects: ObjectStore;
+  readonly #onFile: OnFile | undefined;
   readonly #pool: CompactionPool = compactionPool();
   /** By how often they were merged, oldest first. */
   readonly #levels: SortedFile[][] = [];
@@ -45,8 +49,9 @@ class MergedFiles implements Files {
   );
   #isClosed = false;
 
-  constructor(objects: ObjectStore) {
+  constructor(objects: ObjectStore, onFile: OnFile | undefined) {
     this.#objects = objects;
+    this.#onFile = onFile;
   }
 
   encode(rows: readonly Row[]): Uint8Array {
@@ -78,7 +83,7 @@ class MergedFiles implements Files {
   committed(bytes: Uint8Array): void {
     const file = this.#waiting.get(bytes);
     this.#waiting.delete(bytes);
-    if (file !== undefined) this.#add(file, 0);
+    if (file !== undefined) this.#add(file, 0, []);
     this.#merges.wake();
   }
 
@@ -88,7 +93,8 @@ class MergedFiles implements Files {
     await this.#pool.close();
   }
 
-  #add(file: SortedFile, level: number): void {
+  #add(file: SortedFile, level: number, merged: readonly number[]): void {
+    this.#onFile?.(file.bytes, file.facts.run, merged);
     const files = this.#levels[level];
     if (files === undefined) this.#levels[level] = [file];
     else files.push(file);
@@ -106,7 +112,8 @@ class MergedFiles implements Files {
 
   async #merge(inputs: readonly SortedFile[], level: number): Promise<void> {
     const facts = inputs.map((input) => input.facts);
-    const upper = Math.max(...facts.map(({ run }) => run));
+    const runs = facts.map(({ run }) => run);
+    const upper = Math.max(...runs);
     const plan: MergePlan = {
       kind: 'merge',
       inputs: facts,
@@ -129,7 +136,7 @@ class MergedFiles implements Files {
         emit: async ({ chunks, summary }) => {
           const bytes = concatBytes(chunks);
           await this.#objects.put(`merged/${String(upper).padStart(9, '0')}-${level}`, bytes);
-          this.#add({ facts: factsOf(summary, level, upper), bytes }, level);
+          this.#add({ facts: factsOf(summary, level, upper), bytes }, level, runs);
         },
       },
     );
