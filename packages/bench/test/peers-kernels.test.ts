@@ -14,7 +14,7 @@ const sheet = rowsheet(8000, 'bytes', 1);
 async function loaded(name: string): Promise<Opening> {
   const opening = { folder: mkdtempSync(join(tmpdir(), 'clortho-kernel-')), durable: true, keepMs: 1 };
   onTestFinished(() => rmSync(opening.folder, { recursive: true, force: true }));
-  const driver = await (await importPeer(peerNamed(name)))(opening);
+  const driver = await (await importPeer(peerNamed(name)))({ ...opening, durable: false });
   await writeRows(driver, sheet, 1);
   await driver.close();
   return opening;

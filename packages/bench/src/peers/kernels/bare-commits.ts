@@ -1,11 +1,13 @@
 /**
- * The commit protocol and no store behind it: writes that wait are one object and one swap of a small register, and their rows lie in one
- * piece of memory, each at the place that its key names. Nothing is sorted, merged or looked up: no store that commits like this can
- * exceed it on a machine.
+ * The commit protocol and no store behind it: writes that wait are one swap of a register, and their rows lie in one piece of memory, each
+ * at the place that its key names. Nothing is sorted, merged or looked up: no store that commits like this can exceed it on a machine.
+ *
+ *     a group that fits into a register   file ────────────► head       which holds no other file, and forgets it with the next
+ *     any other, and all while loading    file ─► object ──► head
  */
 import { concatBytes, Rounds } from '@clortho/base';
 import { fileObjectStore, type ObjectStore } from '@clortho/object-store';
-import { lmdbRegisterStore } from '@clortho/registers';
+import { lmdbRegisterStore, REGISTER_BYTES_MAX } from '@clortho/registers';
 import { KEY_BYTES, VALUE_BYTES } from '../../workload/rows.ts';
 import type { Driver, Key, Opening, Row } from '../driver.ts';
 import { groupedPuts } from '../grouped-puts.ts';
@@ -34,14 +36,14 @@ interface Waiting {
   readonly resolve: () => void;
 }
 
-/** Opens it with what was written before. */
+/** Opens it with what was loaded. */
 export function openBareCommits(opening: Opening): Promise<Driver> {
   return openCommits(opening, () => backToBack);
 }
 
 /** Opens the commit protocol over files of some kind. */
 export async function openCommits(
-  { folder }: Opening,
+  { folder, durable }: Opening,
   filesIn: (objects: ObjectStore) => Files,
 ): Promise<Driver> {
   const objects = fileObjectStore(folder, { create: true });
@@ -60,10 +62,11 @@ export async function openCommits(
     group: readonly Waiting[],
     written: readonly Row[],
     bytes: Uint8Array,
+    value: Uint8Array,
   ): Promise<void> => {
-    await registers.compareAndSwap([{ key: HEAD, expect: version, value: head }]);
+    await registers.compareAndSwap([{ key: HEAD, expect: version, value }]);
     version += 1;
-    for (const { key, value } of written) rows.set(key, value);
+    for (const row of written) rows.set(row.key, row.value);
     files.committed(bytes);
     for (const { resolve } of group) resolve();
   };
@@ -75,8 +78,10 @@ export async function openCommits(
       waiting = [];
       const written = group.flatMap((one) => one.rows);
       const bytes = files.encode(written);
-      await Promise.all([swapping, objects.put(`rows/${String(next++).padStart(9, '0')}`, bytes)]);
-      swapping = swap(group, written, bytes);
+      const isInHead = durable && bytes.length <= REGISTER_BYTES_MAX;
+      const name = `rows/${String(next++).padStart(9, '0')}`;
+      await Promise.all([swapping, isInHead || objects.put(name, bytes)]);
+      swapping = swap(group, written, bytes, isInHead ? bytes : head);
     },
   );
   const write = (written: readonly Row[]): Promise<void> =>

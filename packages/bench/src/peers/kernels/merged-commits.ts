@@ -24,7 +24,7 @@ const ROW_BYTES = KEY_BYTES + VALUE_BYTES;
 /** Hears of a file when it takes effect: a run, from 1 on, in place of those that it was merged from. */
 type OnFile = (bytes: Uint8Array, run: number, merged: readonly number[]) => void;
 
-/** Opens it with what was written before. */
+/** Opens it with what was loaded. */
 export function openMergedCommits(opening: Opening, onFile?: OnFile): Promise<Driver> {
   return openCommits(opening, (objects) => new MergedFiles(objects, onFile));
 }
