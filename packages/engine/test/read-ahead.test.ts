@@ -1,7 +1,9 @@
-/** What scans ask of the object store: adjacent blocks in one request, more as they go on, nothing that is in memory. */
+/** What scans and many keys ask of the object store: adjacent blocks in one request, more as scans go on, nothing that is in memory. */
 import { getEventListeners } from 'node:events';
+import { randomBelow, seededRandom, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
+import { text } from './support/answers.ts';
 import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
 
 const KIB = 1024;
@@ -122,3 +124,49 @@ describe('a scan', () => {
 async function drain(store: Store): Promise<void> {
   for await (const _ of store.scan()) continue;
 }
+
+describe('getMany of cold keys', () => {
+  /** Returns the GETs of some rows, their bytes, and how many of them were on their way at once. */
+  async function costOfMany(rows: readonly number[], options: OpenOptions = {}) {
+    const { objects, registers } = await newScene();
+    let [waiting, atOnce] = [0, 0];
+    const slow = hookedObjects(objects, async () => {
+      atOnce = Math.max(atOnce, (waiting += 1));
+      await systemClock.sleep(1);
+      waiting -= 1;
+    });
+    const store = await open('memory:', { ...quiet, objects: slow, registers, ...options });
+    await store.get(keyOf(ROWS - 1));
+    const before = (await store.stats()).objects;
+    const values = await store.getMany(rows.map(keyOf));
+    const after = (await store.stats()).objects;
+    await store.close();
+    expect(values.map(text)).toEqual(rows.map((row) => `${row}`.repeat(25)));
+    return { gets: after.gets - before.gets, bytes: after.bytesGot - before.bytesGot, atOnce };
+  }
+
+  it('that follow each other is one request', async () => {
+    const cost = await costOfMany(Array.from({ length: 1000 }, (_, row) => 10_000 + row));
+    expect(cost.gets).toBe(1);
+    expect(cost.bytes).toBeLessThan(1000 * 145 + 64 * KIB);
+  });
+
+  it('that lie apart asks for all at once, and for nothing between them', async () => {
+    const cost = await costOfMany(Array.from({ length: 20 }, (_, row) => 1000 * row));
+    expect(cost).toMatchObject({ gets: 20, atOnce: 20 });
+    expect(cost.bytes).toBeLessThan(20 * 33 * KIB);
+  });
+
+  it('in any order, some twice, reads a range once, in large requests side by side', async () => {
+    const random = seededRandom(1);
+    const cost = await costOfMany(Array.from({ length: 9000 }, () => 10_000 + randomBelow(random, 10_000)));
+    expect(cost.bytes).toBeLessThan(10_000 * 145 + 64 * KIB);
+    expect(cost.gets).toBeLessThanOrEqual(7);
+    expect(cost.atOnce).toBeGreaterThanOrEqual(5);
+    expect(cost.bytes / cost.gets).toBeLessThanOrEqual(256 * KIB);
+  });
+
+  it('is answered without memory for blocks', async () => {
+    await costOfMany([20_000, 3, 400, 3, 700], { cacheBytes: 0 });
+  });
+});

@@ -46,6 +46,7 @@ import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.t
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
 import { isSteady, type KnownRows } from './known-rows.ts';
+import { loadOrder } from './load-order.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
 import { PlainLookup } from './plain-lookup.ts';
 import { isWorthAnother, RangeScan, type ScanStart } from './range-scan.ts';
@@ -363,8 +364,10 @@ export class Reader {
         values[index] = await this.#lookup(target, key, this.#valueOf, options.signal);
         await turns.goOn(1);
       };
-      await overlapping(keys.length, GETS_IN_FLIGHT_MAX, (index) => {
+      const order = loadOrder(keys, GETS_IN_FLIGHT_MAX);
+      await overlapping(keys.length, GETS_IN_FLIGHT_MAX, () => {
         throwIfAborted(options.signal);
+        const index = order.next().value as number;
         const key = keys[index] as Uint8Array;
         const found = this.#peekAt(stateOf(asOf.view, key), family, key, asOf.timestamp, now);
         if (found === NOT_RESIDENT) return load(index, key);

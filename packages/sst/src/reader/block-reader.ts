@@ -14,18 +14,12 @@ import { decodeStoredBlock } from '../file/stored-block.ts';
 import { BLOCKS_MAX } from '../limits.ts';
 import type { BlockCache } from './block-cache.ts';
 import { checkPlace } from './check-place.ts';
+import { JoinedReads, type Stretch } from './joined-reads.ts';
 import type { SstSource } from './source.ts';
 import { readExactly, type Tail } from './tail.ts';
 
 /** Where the bytes of a file are: behind a source, or all in memory. */
 export type FileBytes = { readonly source: SstSource } | { readonly whole: Uint8Array };
-
-/** The blocks `[first, end)` as they are stored. */
-export interface Stretch {
-  readonly first: number;
-  readonly end: number;
-  readonly bytes: Uint8Array;
-}
 
 /** How many of the stretches that cursors hold are shared with others. */
 const SHARED_STRETCHES_MAX = 4;
@@ -42,6 +36,7 @@ export class BlockReader {
   readonly #stretches = new Map<number, Promise<Stretch>>();
   /** Some of those that cursors hold, and how many do: who comes to a block of one before its cursor did finds it there. */
   readonly #held = new Map<Stretch, number>();
+  #joined: JoinedReads | undefined;
   /** How much cursors may read at once as they move on. */
   readonly readAheadBytesMax: number;
 
@@ -79,7 +74,7 @@ export class BlockReader {
     const cache = this.#cache;
     if (cache === undefined) return this.#fetch(ordinal, signal);
     return unlessAborted(
-      cache.load(this.#firstCacheKey + ordinal, () => this.#fetch(ordinal, undefined)),
+      cache.load(this.#firstCacheKey + ordinal, () => this.#fetchJoined(ordinal)),
       signal,
     );
   }
@@ -238,6 +233,15 @@ export class BlockReader {
   async #fetch(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
     const bytes = await this.read(ordinal, ordinal + 1, signal);
     return this.decode(ordinal, bytes, this.#tail.index.offsetAt(ordinal));
+  }
+
+  async #fetchJoined(ordinal: number): Promise<Block> {
+    const { index } = this.#tail;
+    this.#joined ??= new JoinedReads(index, this.readAheadBytesMax, (first, end) =>
+      this.read(first, end, undefined),
+    );
+    const { first, bytes } = await this.#joined.stretchWith(ordinal);
+    return this.decode(ordinal, bytes, index.offsetAt(first));
   }
 }
 

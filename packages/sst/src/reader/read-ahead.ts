@@ -16,7 +16,8 @@ import { EMPTY_BYTES } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { BlockIndex } from '../block-index/block-index.ts';
-import type { BlockReader, Stretch } from './block-reader.ts';
+import type { BlockReader } from './block-reader.ts';
+import type { Stretch } from './joined-reads.ts';
 
 /** A stretch that was asked for: the blocks `[first, end)`. */
 interface Reading {

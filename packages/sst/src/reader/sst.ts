@@ -54,7 +54,8 @@ export interface SstOpenOptions {
   readonly ignoreFilter?: boolean | undefined;
   /**
    * Cursors that move on from a block that had to be loaded into one that has to be read adjacent blocks at once, twice as
-   * much each time, up to about this many bytes; the blocks enter the cache. Default 0: one block per read.
+   * much each time, up to about this many bytes; the blocks enter the cache. With a cache, adjacent blocks that are asked
+   * for at the same moment are one read as well, of 256 KiB at most. Default 0: one block per read.
    */
   readonly readAheadBytesMax?: number | undefined;
 }

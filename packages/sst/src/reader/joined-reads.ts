@@ -1,0 +1,66 @@
+/**
+ * Blocks that are asked for at the same moment, and lie next to each other, are one read.
+ *
+ *     asked for   7  2  3  9  4        read   | 2  3  4 |  | 7 |  | 9 |
+ *
+ * Invariants:
+ * - No block is read that nobody asked for, and nobody waits for more than a microtask before the read begins.
+ */
+import type { BlockIndex } from '../block-index/block-index.ts';
+
+/** The blocks `[first, end)` as they are stored. */
+export interface Stretch {
+  readonly first: number;
+  readonly end: number;
+  readonly bytes: Uint8Array;
+}
+
+/** Whoever wants the first block waits for the last: so much takes a fifth as long as a request to S3 does without any bytes. */
+const JOINED_BYTES_MAX = 256 * 1024;
+
+/** See the module. */
+export class JoinedReads {
+  readonly #index: BlockIndex;
+  readonly #bytesMax: number;
+  readonly #read: (first: number, end: number) => Promise<Uint8Array>;
+  /** The blocks of this moment, and their reads once it is over. */
+  #moment:
+    | { readonly asked: Set<number>; readonly reads: Promise<Map<number, Promise<Stretch>>> }
+    | undefined;
+
+  /** Joins calls of `read`, as far as they stay within `bytesMax`. */
+  constructor(
+    index: BlockIndex,
+    bytesMax: number,
+    read: (first: number, end: number) => Promise<Uint8Array>,
+  ) {
+    this.#index = index;
+    this.#bytesMax = Math.min(bytesMax, JOINED_BYTES_MAX);
+    this.#read = read;
+  }
+
+  /** Returns a stretch that has the block. */
+  async stretchWith(ordinal: number): Promise<Stretch> {
+    if (this.#moment === undefined) {
+      const asked = new Set<number>();
+      this.#moment = { asked, reads: Promise.resolve(asked).then((all) => this.#begin(all)) };
+    }
+    const { asked, reads } = this.#moment;
+    asked.add(ordinal);
+    return (await reads).get(ordinal) as Promise<Stretch>;
+  }
+
+  #begin(asked: ReadonlySet<number>): Map<number, Promise<Stretch>> {
+    this.#moment = undefined;
+    const reads = new Map<number, Promise<Stretch>>();
+    for (const first of Uint32Array.from(asked).sort()) {
+      if (reads.has(first)) continue;
+      const stop = this.#index.offsetAt(first) + this.#bytesMax;
+      let end = first + 1;
+      while (asked.has(end) && this.#index.endAt(end) <= stop) end += 1;
+      const read = this.#read(first, end).then((bytes) => ({ first, end, bytes }));
+      for (let ordinal = first; ordinal < end; ordinal += 1) reads.set(ordinal, read);
+    }
+    return reads;
+  }
+}
