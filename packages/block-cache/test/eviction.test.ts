@@ -53,20 +53,23 @@ describe('eviction', () => {
     for (let key = 0; key < 20; key += 1) expect(cache.get(key)).toBeUndefined();
   });
 
-  it('serves more of a zipf workload with scans than least-recently-used does', () => {
-    const cache = blockCache<number>({ bytesMax: blocksMax, weigh: () => 1 });
-    const ours = hitShare(20_260, (key) => {
-      if (cache.get(key) !== undefined) return true;
-      cache.set(key, key);
-      return false;
-    });
-    const theirs = hitShare(20_260, lruTouch(blocksMax));
-    expect(ours).toBeGreaterThan(theirs + 0.05);
-  });
+  it.each([false, true])(
+    'serves more of a zipf workload than least-recently-used does: scans=%s',
+    (scans) => {
+      const cache = blockCache<number>({ bytesMax: blocksMax, weigh: () => 1 });
+      const ours = hitShare(20_260, scans, (key) => {
+        if (cache.get(key) !== undefined) return true;
+        cache.set(key, key);
+        return false;
+      });
+      const theirs = hitShare(20_260, scans, lruTouch(blocksMax));
+      expect(ours).toBeGreaterThan(theirs + 0.05);
+    },
+  );
 });
 
-/** Point reads, zipf over 5,000 blocks (theta 0.99), broken by scans of 2,000 fresh blocks; the share of point hits. */
-function hitShare(seed: number, touch: (key: number) => boolean): number {
+/** Point reads, zipf over 5,000 blocks (theta 0.99), which `scans` of 2,000 fresh blocks may break; the share of point hits. */
+function hitShare(seed: number, scans: boolean, touch: (key: number) => boolean): number {
   const random = seededRandom(seed);
   const zipf = zipfSampler(random, 5_000, 0.99);
   let hits = 0;
@@ -77,7 +80,7 @@ function hitShare(seed: number, touch: (key: number) => boolean): number {
       reads += 1;
       if (touch(zipf())) hits += 1;
     }
-    const scanned = 1_500 + randomBelow(random, 1_000);
+    const scanned = scans ? 1_500 + randomBelow(random, 1_000) : 0;
     for (let block = 0; block < scanned; block += 1) touch((scanKey += 1));
   }
   return hits / reads;

@@ -18,6 +18,11 @@ it('a scan that has ended lets go of what it had gathered', () => {
   expect(printedBy('ended-scans.js')).toBeLessThan(16 * 1024);
 });
 
+it('a scan holds no more of a large store than of a small one', () => {
+  // Of 64 MiB.
+  expect(printedBy('running-scan.js')).toBeLessThan(8 * 2 ** 20);
+});
+
 it('dead chunks are collected young, before they are enough to begin a full collection', () => {
   const bytes = printedBy('dead-chunks.js', '--min-semi-space-size=16', '--max-semi-space-size=16');
   // They are 5 MiB on Node 20 and 11 on Node 24; without ballast, 32 and 88.
