@@ -2,7 +2,7 @@
 import type { Clock, Random } from '@clortho/base';
 import type { CacheFileSystem, DiskCacheEvent } from '@clortho/block-cache';
 import type { CollectorReference, FilterReference, OperatorReference } from '@clortho/compaction';
-import type { ObjectStore, S3Credentials } from '@clortho/object-store';
+import type { HedgeOptions, ObjectStore, S3Credentials } from '@clortho/object-store';
 import type { RegisterStore } from '@clortho/registers';
 import type { CodecName } from '@clortho/sst';
 import type { Bytes, Timestamp } from './api.ts';
@@ -151,6 +151,8 @@ export interface AwsOptions {
   readonly credentials?: S3Credentials | (() => Promise<S3Credentials>) | undefined;
   /** Some S3 gateways compare ETags without their quotes. */
   readonly unquotedEtags?: boolean | undefined;
+  /** Sends a second GET for a part of a file when the first takes longer than most; `{}` for the defaults. Never by default. */
+  readonly hedge?: HedgeOptions | undefined;
 }
 
 /** Sizes that tests make small. */

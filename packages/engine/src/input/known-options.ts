@@ -3,7 +3,9 @@
  *
  * Types say as much, but not to whoever writes JavaScript, nor of objects that were put together before the call.
  */
+
 import { ClorthoError } from '@clortho/base';
+import type { HedgeOptions } from '@clortho/object-store';
 import type {
   ChunkOptions,
   DelOptions,
@@ -63,6 +65,7 @@ type Kind =
   | 'transactionScan'
   | 'open'
   | 'aws'
+  | 'hedge'
   | 'diskCache'
   | 'tuning'
   | 'family'
@@ -127,7 +130,9 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
     dynamoDbEndpoint: true,
     credentials: true,
     unquotedEtags: true,
+    hedge: true,
   }),
+  hedge: namesOf<HedgeOptions>({ quantile: true, delayMsMin: true }),
   diskCache: namesOf<DiskCacheSettings>({ directory: true, bytesMax: true, files: true }),
   tuning: namesOf<Tuning>({
     blockBytes: true,

@@ -99,7 +99,7 @@ function openS3(
     ...(aws.unquotedEtags === undefined ? {} : { unquotedEtags: aws.unquotedEtags }),
   };
   const below = (folder: string): string => (prefix === '' ? folder : `${prefix}/${folder}`);
-  const objects = s3ObjectStore({ ...s3, prefix: below('objects/') });
+  const objects = s3ObjectStore({ ...s3, prefix: below('objects/'), hedge: aws.hedge });
   if (table === undefined)
     return { objects, registers: s3RegisterStore({ ...s3, prefix: below('registers/') }) };
   const endpoint = aws.dynamoDbEndpoint === undefined ? {} : { endpoint: aws.dynamoDbEndpoint };

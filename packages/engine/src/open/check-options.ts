@@ -28,6 +28,7 @@ export function checkOptions({ tuning, ...options }: OpenOptions): void {
     const own = options[name];
     if (own !== undefined) checkNames(own, name);
   }
+  if (options.aws?.hedge !== undefined) checkNames(options.aws.hedge, 'hedge');
   const { bytesMax = 0 } = options.diskCache ?? {};
   if (!Number.isSafeInteger(bytesMax) || bytesMax < 0)
     throw new ClorthoError(
