@@ -23,7 +23,7 @@ export type {
   RowFilter,
 } from '@clortho/compaction';
 export type { FileEntry } from '@clortho/manifest';
-export type { ObjectCounters, ObjectStore, S3Credentials } from '@clortho/object-store';
+export type { HedgeOptions, ObjectCounters, ObjectStore, S3Credentials } from '@clortho/object-store';
 export type { RegisterCounters, RegisterStore } from '@clortho/registers';
 export type {
   CodecName,

@@ -166,7 +166,48 @@ describe('getMany of cold keys', () => {
     expect(cost.bytes / cost.gets).toBeLessThanOrEqual(256 * KIB);
   });
 
-  it('is answered without memory for blocks', async () => {
-    await costOfMany([20_000, 3, 400, 3, 700], { cacheBytes: 0 });
+  it.each([0, 256 * KIB])(
+    'that follow each other needs no cache to read a block once: cacheBytes=%i',
+    async (cacheBytes) => {
+      const cost = await costOfMany(
+        Array.from({ length: 10_000 }, (_, row) => row),
+        { cacheBytes },
+      );
+      // A thousand keys at a time: the block in which they end may be read again.
+      expect(cost.gets).toBeLessThanOrEqual(10);
+      expect(cost.bytes).toBeLessThan(10_000 * 145 + 10 * 33 * KIB);
+    },
+  );
+
+  it('of more blocks than may be on their way joins neighbours all the same', async () => {
+    const cost = await costOfMany(Array.from({ length: 290 }, (_, row) => 29_000 - 100 * row));
+    expect(cost.bytes).toBeGreaterThan(100 * 32 * KIB);
+    expect(cost.gets).toBeLessThan(30);
   });
 });
+
+it.each([100, 8000, 40_000])(
+  'a cold get is one request, also of a key that begins a block: valueBytes=%i',
+  async (valueBytes) => {
+    const backends = newBackends();
+    const writer = await open('memory:', { ...quiet, ...backends, families: { default: { codec: 'none' } } });
+    const rows = Array.from({ length: 600 }, (_, row) => row);
+    // Neighbours differ in their times, in both directions.
+    for (let batch = 0; batch < 7; batch += 1)
+      await writer.write(
+        rows
+          .filter((row) => row % 7 === batch)
+          .map((row) => ({ type: 'put', key: keyOf(row), value: `${row}`.padEnd(valueBytes) })),
+      );
+    await writer.compact();
+    await writer.close();
+    const store = await open('memory:', { ...quiet, ...backends, cacheBytes: 0 });
+    await store.get(keyOf(0));
+    const before = (await store.stats()).objects;
+    for (const row of rows) expect(text(await store.get(keyOf(row)))?.trimEnd()).toBe(`${row}`);
+    const after = (await store.stats()).objects;
+    expect(after.gets - before.gets).toBe(rows.length);
+    expect((after.bytesGot - before.bytesGot) / rows.length).toBeLessThan(41_000);
+    await store.close();
+  },
+);

@@ -1,5 +1,6 @@
 /** Options that make no sense are refused before anything is opened: some would keep a thread busy for ever. */
 import { ClorthoError } from '@clortho/base';
+import type { HedgeOptions } from '@clortho/object-store';
 import { checkNames } from '../input/known-options.ts';
 import type { FamilyOptions, OpenOptions, Tuning } from '../options.ts';
 
@@ -28,7 +29,7 @@ export function checkOptions({ tuning, ...options }: OpenOptions): void {
     const own = options[name];
     if (own !== undefined) checkNames(own, name);
   }
-  if (options.aws?.hedge !== undefined) checkNames(options.aws.hedge, 'hedge');
+  if (options.aws?.hedge !== undefined) checkHedge(options.aws.hedge);
   const { bytesMax = 0 } = options.diskCache ?? {};
   if (!Number.isSafeInteger(bytesMax) || bytesMax < 0)
     throw new ClorthoError(
@@ -57,6 +58,15 @@ export function checkFamilyOptions(options: FamilyOptions): void {
     const own = options[name];
     if (own !== undefined) checkNames(own, name);
   }
+}
+
+function checkHedge(hedge: HedgeOptions): void {
+  checkNames(hedge, 'hedge');
+  const { quantile = 0, delayMsMin = 0 } = hedge;
+  check('aws.hedge.delayMsMin', delayMsMin, false);
+  check('aws.hedge.quantile', quantile, false);
+  if (quantile > 1)
+    throw new ClorthoError('CLORTHO_INVALID', `a quantile is 1 at most: aws.hedge.quantile=${quantile}`);
 }
 
 function check(name: string, value: unknown, isAboveZero: boolean): void {

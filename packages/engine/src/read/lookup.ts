@@ -52,10 +52,21 @@ export class Lookup {
   /** The tier is sorted by lower bound: the search ends at the first one above the key. */
   #sorted = false;
   #tiersLeft = 0;
+  #file: FileEntry | undefined;
   #opening: FileEntry | undefined;
   #opened: Sst | undefined;
   #cursor: SstCursor | undefined;
   #step: Step = END;
+
+  /** The file that the last step was blocked on, … */
+  get file(): FileEntry | undefined {
+    return this.#file;
+  }
+
+  /** … and which of its blocks; -1 for its tail. */
+  get block(): number {
+    return this.#cursor?.awaitedBlock ?? -1;
+  }
 
   /**
    * Begins the lookup of `key`, which must not change until the lookup ends; `hash` is its own, if that is known. Above `writtenUpTo`
@@ -84,6 +95,7 @@ export class Lookup {
       if (this.#isSettled()) return ROW;
       const file = this.#opening ?? this.#nextFile();
       if (file === undefined) return this.#group.length > 0 ? ROW : END;
+      this.#file = file;
       const sst = this.#opened ?? this.#open().tables.get(file);
       if (sst === undefined) {
         this.#opening = file;
@@ -119,6 +131,7 @@ export class Lookup {
   end(): void {
     this.#cursor?.release();
     this.#cursor = undefined;
+    this.#file = undefined;
     this.#opening = undefined;
     this.#opened = undefined;
     this.#target = undefined;

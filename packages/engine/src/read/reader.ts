@@ -41,13 +41,12 @@ import { checkReadNames } from '../input/known-options.ts';
 import { keyIntervalOf } from '../input/range.ts';
 import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
-import { overlapping } from '../overlapping.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
 import { isSteady, type KnownRows } from './known-rows.ts';
-import { loadOrder } from './load-order.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
+import { GETS_IN_FLIGHT_MAX, Lookups } from './lookups.ts';
 import { PlainLookup } from './plain-lookup.ts';
 import { isWorthAnother, RangeScan, type ScanStart } from './range-scan.ts';
 import { readHistory } from './read-history.ts';
@@ -102,8 +101,6 @@ export function readerAt(context: ReaderContext, timestamp: number): Reader {
 /** The options of a read that has none. */
 export const NO_OPTIONS: ReadOptions = Object.freeze({});
 
-/** How many lookups of one call wait for loads at the same time. */
-export const GETS_IN_FLIGHT_MAX = 64;
 /** More keys of one `getMany` are looked up with pauses for the rest of the process. */
 const KEYS_AT_ONCE_MAX = 1000;
 
@@ -358,22 +355,19 @@ export class Reader {
       const asOf = await this.#settle(view, options, keys);
       const values = new Array<OwnBytes | undefined>(keys.length);
       const { turns } = this.#context;
-      const load = async (index: number, key: Uint8Array): Promise<void> => {
-        const state = stateOf(asOf.view, key);
-        const target = this.#target(state, family, timeOf(state, family, asOf.timestamp, now));
-        values[index] = await this.#lookup(target, key, this.#valueOf, options.signal);
-        await turns.goOn(1);
-      };
-      const order = loadOrder(keys, GETS_IN_FLIGHT_MAX);
-      await overlapping(keys.length, GETS_IN_FLIGHT_MAX, () => {
+      const lookups = new Lookups(values, this.#valueOf, turns, options.signal);
+      for (const [place, key] of keys.entries()) {
         throwIfAborted(options.signal);
-        const index = order.next().value as number;
-        const key = keys[index] as Uint8Array;
-        const found = this.#peekAt(stateOf(asOf.view, key), family, key, asOf.timestamp, now);
-        if (found === NOT_RESIDENT) return load(index, key);
-        values[index] = found;
-        return turns.goOn(1);
-      });
+        const state = stateOf(asOf.view, key);
+        const found = this.#peekAt(state, family, key, asOf.timestamp, now);
+        if (found !== NOT_RESIDENT) values[place] = found;
+        const pause =
+          found === NOT_RESIDENT
+            ? lookups.add(this.#target(state, family, timeOf(state, family, asOf.timestamp, now)), key, place)
+            : turns.goOn(1);
+        if (pause !== undefined) await pause;
+      }
+      await lookups.finish();
       return values;
     });
   }

@@ -44,14 +44,29 @@ export async function runLookup<T>(
   lookup.start(target, key);
   try {
     while (lookup.step() === BLOCKED) await lookup.load(signal);
-    let resolved = lookup.resolve();
-    if (resolved === BLOCKED) {
-      await abortable(loadRangeDeletes(target.tables, target.files.delta), signal);
-      resolved = lookup.resolve();
-    }
-    if (resolved === BLOCKED) throw new TypeError('loaded range deletes are at hand');
-    return resolved === undefined ? undefined : use(resolved, target, key);
+    return await resolveLookup(lookup, target, key, use, signal);
   } finally {
     lookup.end();
   }
+}
+
+/** Ends a lookup that has all its versions, and returns as {@link runLookup} does: at once, unless range deletes have to be loaded. */
+export function resolveLookup<T>(
+  lookup: Lookup,
+  target: LookupTarget,
+  key: Uint8Array,
+  use: UseFound<T>,
+  signal: AbortSignal | undefined,
+): T | undefined | Promise<T | undefined> {
+  const end = (resolved: Resolved | undefined | typeof BLOCKED): T | undefined => {
+    if (resolved === BLOCKED) throw new TypeError('loaded range deletes are at hand');
+    const result = resolved === undefined ? undefined : use(resolved, target, key);
+    lookup.end();
+    return result;
+  };
+  const resolved = lookup.resolve();
+  if (resolved !== BLOCKED) return end(resolved);
+  return abortable(loadRangeDeletes(target.tables, target.files.delta), signal).then(() =>
+    end(lookup.resolve()),
+  );
 }

@@ -21,7 +21,8 @@ import { type Edit, type ShardState, shardPosition } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
 import { overlaps } from '../read/file-bounds.ts';
-import { GETS_IN_FLIGHT_MAX, type Reader } from '../read/reader.ts';
+import { GETS_IN_FLIGHT_MAX } from '../read/lookups.ts';
+import type { Reader } from '../read/reader.ts';
 import { editsSince, type StoreView, shardInterval, stateOfShard } from '../view/store-view.ts';
 
 interface PointRead {

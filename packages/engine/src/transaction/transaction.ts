@@ -12,7 +12,8 @@ import { allKeyBytes, ownedKeyBytes } from '../input/bytes.ts';
 import { checkNames } from '../input/known-options.ts';
 import { checkOrder, keyIntervalOf, ownedRange } from '../input/range.ts';
 import { overlapping } from '../overlapping.ts';
-import { GETS_IN_FLIGHT_MAX, type Reader } from '../read/reader.ts';
+import { GETS_IN_FLIGHT_MAX } from '../read/lookups.ts';
+import type { Reader } from '../read/reader.ts';
 import type { StoreView } from '../view/store-view.ts';
 import {
   ABSENT,

@@ -102,6 +102,28 @@ export class BlockIndex {
     return firstBlock + countBefore(firstKeys, firstTimestamps, key, timestamp, true) - 1;
   }
 
+  /** Tells whether a key is the first of the next block and not of this one. Throws as {@link partitionOf}. */
+  isFollowedBy(ordinal: number, key: Uint8Array): boolean {
+    return (
+      ordinal + 1 < this.blocks &&
+      this.#compareFirst(ordinal + 1, key) === 0 &&
+      this.#compareFirst(ordinal, key) < 0
+    );
+  }
+
+  /** Tells whether all keys of a block are below `key`, as far as the index knows. Throws as {@link partitionOf}. */
+  isBelow(ordinal: number, key: Uint8Array): boolean {
+    const { firstBlock, rows, maxTimestamps } = this.partitionOf(ordinal);
+    if (integerAt(rows, ordinal - firstBlock) === 1) return this.#compareFirst(ordinal, key) < 0;
+    if (!this.isFollowedBy(ordinal, key)) return false;
+    // A version of the key in this block would be newer than the one that begins the next.
+    const next = this.partitionOf(ordinal + 1);
+    return (
+      integerAt(maxTimestamps, ordinal - firstBlock) <=
+      integerAt(next.firstTimestamps, ordinal + 1 - next.firstBlock)
+    );
+  }
+
   /**
    * Returns the partition of a block.
    *
@@ -132,6 +154,19 @@ export class BlockIndex {
   endAt(ordinal: number): number {
     const { offsets, firstBlock } = this.partitionOf(ordinal);
     return offsets[ordinal - firstBlock + 1] as number;
+  }
+
+  #compareFirst(ordinal: number, key: Uint8Array): number {
+    const { firstBlock, firstKeys } = this.partitionOf(ordinal);
+    const entry = ordinal - firstBlock;
+    return compareSlices(
+      firstKeys.keyBytes,
+      keyStartAt(firstKeys, entry),
+      keyStartAt(firstKeys, entry + 1),
+      key,
+      0,
+      key.length,
+    );
   }
 
   #partition(number: number): IndexPartition {

@@ -240,8 +240,12 @@ export class BlockReader {
     this.#joined ??= new JoinedReads(index, this.readAheadBytesMax, (first, end) =>
       this.read(first, end, undefined),
     );
-    const { first, bytes } = await this.#joined.stretchWith(ordinal);
-    return this.decode(ordinal, bytes, index.offsetAt(first));
+    const { first, end, bytes } = await this.#joined.stretchWith(ordinal);
+    const offset = index.offsetAt(ordinal);
+    if (end === first + 1) return this.decode(ordinal, bytes, offset);
+    // A block that is not compressed would keep its neighbours alive.
+    const start = offset - index.offsetAt(first);
+    return this.decode(ordinal, copyBytes(bytes, start, start + index.endAt(ordinal) - offset), offset);
   }
 }
 

@@ -17,14 +17,7 @@ import type { Block } from '../block/block.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { BlockIndex } from '../block-index/block-index.ts';
 import type { BlockReader } from './block-reader.ts';
-import type { Stretch } from './joined-reads.ts';
-
-/** A stretch that was asked for: the blocks `[first, end)`. */
-interface Reading {
-  readonly first: number;
-  readonly end: number;
-  readonly bytes: Promise<Uint8Array>;
-}
+import type { Reading, Stretch } from './joined-reads.ts';
 
 /** The stretch of one cursor. */
 export class ReadAhead {
@@ -41,6 +34,8 @@ export class ReadAhead {
   #windowBytes = 0;
   /** The stretch, if it is shared with others. */
   #shared: Stretch | undefined;
+  /** Its last block, if that came through the cache with the one before: the cache need not have kept it. */
+  #last: Block | undefined;
   /** What comes behind the stretch, if it was asked for. */
   #next: Reading | undefined;
 
@@ -54,7 +49,8 @@ export class ReadAhead {
 
   /** Returns a block of the stretch, decoded. */
   block(ordinal: number): Block | undefined {
-    if (ordinal < this.#first || ordinal >= this.#end || this.#bytes.length === 0) return undefined;
+    if (ordinal < this.#first || ordinal >= this.#end) return undefined;
+    if (this.#bytes.length === 0) return ordinal === this.#end - 1 ? this.#last : undefined;
     const offset = this.#index.offsetAt(this.#first);
     return this.#bytesFixed > 0
       ? this.#blocks.decode(ordinal, this.#bytes, offset, true, this.#memory)
@@ -63,11 +59,12 @@ export class ReadAhead {
 
   /**
    * Loads a block, and with it those behind it that are worth it and `isWanted`. `from` is the block that the cursor moves on
-   * from; `undefined` after a seek.
+   * from; `undefined` after a seek, which `needsNext` if its key begins the next block.
    */
   async load(
     ordinal: number,
     from: number | undefined,
+    needsNext: boolean,
     isWanted: (ordinal: number) => boolean,
     signal: AbortSignal | undefined,
   ): Promise<Block> {
@@ -84,8 +81,12 @@ export class ReadAhead {
     const windowBytes = this.#nextWindowBytes(ordinal, from);
     const end = this.#stretchEnd(ordinal, windowBytes, isWanted);
     if (end === ordinal + 1) {
-      const block = await this.#blocks.load(ordinal, signal);
-      this.#hold(ordinal, end, EMPTY_BYTES);
+      const [block, last] = await Promise.all([
+        this.#blocks.load(ordinal, signal),
+        needsNext ? this.#blocks.load(end, signal) : undefined,
+      ]);
+      this.#hold(ordinal, needsNext ? end + 1 : end, EMPTY_BYTES);
+      this.#last = last;
       this.#windowBytes = Math.max(windowBytes, index.endAt(ordinal) - index.offsetAt(ordinal));
       return block;
     }
@@ -132,6 +133,7 @@ export class ReadAhead {
   #hold(first: number, end: number, bytes: Uint8Array): void {
     if (this.#shared !== undefined) this.#blocks.release(this.#shared);
     this.#shared = undefined;
+    this.#last = undefined;
     this.#first = first;
     this.#end = end;
     this.#bytes = bytes;

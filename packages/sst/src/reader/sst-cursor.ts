@@ -123,6 +123,10 @@ export class SstCursor implements BlockCursor {
   get rowEnd(): number {
     return this.#rowEnd;
   }
+  /** The ordinal of the block that {@link load} would load; -1 unless the last move was blocked. */
+  get awaitedBlock(): number {
+    return this.#waiting ? this.#wishOrdinal : -1;
+  }
 
   seekFirst(): Step {
     return this.#arrive(this.#firstBlock, FIRST);
@@ -137,9 +141,11 @@ export class SstCursor implements BlockCursor {
     this.#wishTimestamp = timestamp;
     this.#wishRows = rowsWanted;
     const ordinal = this.#index.find(key, timestamp);
-    return ordinal < this.#firstBlock
-      ? this.#arrive(this.#firstBlock, FIRST)
-      : this.#arrive(ordinal, LOWER_BOUND);
+    if (ordinal < this.#firstBlock) return this.#arrive(this.#firstBlock, FIRST);
+    const step = this.#arrive(ordinal, LOWER_BOUND);
+    // A key that begins a block is looked for at the end of the one before, which need not be loaded for nothing.
+    const isNeedless = step === BLOCKED && this.#wishOrdinal === ordinal && this.#index.isBelow(ordinal, key);
+    return isNeedless ? this.#arrive(ordinal + 1, LOWER_BOUND) : step;
   }
 
   seekBefore(key: Uint8Array): Step {
@@ -310,6 +316,8 @@ export class SstCursor implements BlockCursor {
     if (this.#wish === LAST || this.#wish === BEFORE) return this.#blocks.load(ordinal, signal);
     const from = this.#wish === FIRST ? this.#ordinal : undefined;
     const isWanted = (next: number): boolean => next < this.#endBlock && this.#mayShow(next);
-    return this.#ahead.load(ordinal, from, isWanted, signal);
+    const needsNext =
+      this.#wish === LOWER_BOUND && this.#index.isFollowedBy(ordinal, this.#wishKey) && isWanted(ordinal + 1);
+    return this.#ahead.load(ordinal, from, needsNext, isWanted, signal);
   }
 }

@@ -1,0 +1,110 @@
+/**
+ * The lookups of one `getMany`, run in rounds: all go as far as memory lets them, then what they wait for is loaded, by file and block.
+ *
+ *     keys       a  b  c  d  e  f
+ *     wait for   7  2  7  3  9  2        loaded   | 2: b f | 3: d |  | 7: a c |  | 9: e |        neighbours in one request
+ *
+ * Invariants:
+ * - Those that wait for the same block share one load, however small the cache is.
+ * - No more than {@link GETS_IN_FLIGHT_MAX} loads are on their way; once a call has failed, none is.
+ */
+import { EMPTY_BYTES, throwIfAborted } from '@clortho/base';
+import { BLOCKED } from '@clortho/sst';
+import { allEnded } from '../finishes-within.ts';
+import { overlapping } from '../overlapping.ts';
+import { Lookup, type LookupTarget } from './lookup.ts';
+import { resolveLookup, type UseFound } from './run-lookup.ts';
+import type { Turns } from './turns.ts';
+
+/** How many loads of one call are on their way at the same time. */
+export const GETS_IN_FLIGHT_MAX = 64;
+/** So many lookups wait at a time. */
+const BLOCKED_MAX = 1000;
+
+/** A lookup, and where its value belongs. */
+class Running {
+  readonly lookup = new Lookup();
+  target: LookupTarget | undefined;
+  key: Uint8Array = EMPTY_BYTES;
+  place = 0;
+}
+
+/** See the module. One call at a time. */
+export class Lookups<T> {
+  readonly #values: (T | undefined)[];
+  readonly #use: UseFound<T>;
+  readonly #turns: Turns;
+  readonly #signal: AbortSignal | undefined;
+  readonly #spare: Running[] = [];
+  #blocked: Running[] = [];
+
+  /** Sets places of `values` to what `use` makes of the versions that are found, or to `undefined`. */
+  constructor(values: (T | undefined)[], use: UseFound<T>, turns: Turns, signal: AbortSignal | undefined) {
+    this.#values = values;
+    this.#use = use;
+    this.#turns = turns;
+    this.#signal = signal;
+  }
+
+  /** Begins the lookup of a key, which must not change any more. Returns what to wait for before the next. */
+  add(target: LookupTarget, key: Uint8Array, place: number): Promise<void> | undefined {
+    const running = this.#spare.pop() ?? new Running();
+    running.target = target;
+    running.key = key;
+    running.place = place;
+    running.lookup.start(target, key);
+    const pause = this.#goOn(running);
+    return this.#blocked.length < BLOCKED_MAX ? pause : Promise.resolve(pause).then(() => this.finish());
+  }
+
+  /** Runs all that were begun to their ends. */
+  async finish(): Promise<void> {
+    while (this.#blocked.length > 0) {
+      const groups = byLoad(this.#blocked);
+      this.#blocked = [];
+      await overlapping(groups.length, GETS_IN_FLIGHT_MAX, (at) => this.#load(groups[at] as Running[]));
+    }
+  }
+
+  /** Waits only where it has to: groups that were loaded together end together, and the next ones ask at one moment. */
+  async #load(group: readonly Running[]): Promise<void> {
+    throwIfAborted(this.#signal);
+    await allEnded(group.map(({ lookup }) => lookup.load(this.#signal)));
+    for (const running of group) {
+      const pause = this.#goOn(running);
+      if (pause !== undefined) await pause;
+    }
+  }
+
+  #goOn(running: Running): Promise<void> | undefined {
+    const { lookup, target, key } = running;
+    if (lookup.step() === BLOCKED) this.#blocked.push(running);
+    else {
+      const value = resolveLookup(lookup, target as LookupTarget, key, this.#use, this.#signal);
+      if (value instanceof Promise) return value.then((found) => this.#end(running, found));
+      this.#end(running, value);
+    }
+    return this.#turns.goOn(1);
+  }
+
+  #end(running: Running, value: T | undefined): void {
+    this.#values[running.place] = value;
+    this.#spare.push(running);
+  }
+}
+
+/** Returns those that wait for the same, file by file in the order of the blocks. */
+function byLoad(blocked: readonly Running[]): Running[][] {
+  const files = new Map<string | undefined, Map<number, Running[]>>();
+  for (const running of blocked) {
+    const { file, block } = running.lookup;
+    const blocks = files.get(file?.id) ?? new Map<number, Running[]>();
+    files.set(file?.id, blocks);
+    const group = blocks.get(block);
+    if (group === undefined) blocks.set(block, [running]);
+    else group.push(running);
+  }
+  return [...files.values()].flatMap((blocks) =>
+    [...blocks].sort(([left], [right]) => left - right).map(([, group]) => group),
+  );
+}

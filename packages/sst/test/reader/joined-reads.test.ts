@@ -1,0 +1,69 @@
+/** Blocks that are asked for at the same moment: neighbours are one read, and none suffers from another. */
+import { ClorthoError, encodeUtf8 } from '@clortho/base';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { encodeSst, PUT, type Row, Sst } from '../../src/index.ts';
+import { mapCache, sourceOf } from '../support/sources.ts';
+
+const BLOCKS = 40;
+const READ_BYTES_MAX = 5000;
+
+/** A block for each row, of differing sizes. */
+const rows = Array.from(
+  { length: BLOCKS },
+  (_, row): Row => ({
+    key: encodeUtf8(`key-${String(row).padStart(2, '0')}`),
+    timestamp: 1,
+    kind: PUT,
+    value: new Uint8Array(1024 + 100 * (row % 3)).fill(row),
+  }),
+);
+const { bytes } = encodeSst(rows, { blockBytes: 1024, codec: 'none' });
+
+/** Opens the file; from then on it ends after `sizeAfter` bytes. */
+async function newScene(sizeAfter = bytes.length) {
+  const whole = sourceOf(bytes);
+  let size = bytes.length;
+  const source = {
+    read: (offset: number, length: number) =>
+      whole.read(offset, Math.min(length, Math.max(0, size - offset))),
+  };
+  const cache = mapCache();
+  const options = { size, cache: { cache, file: 0 }, readAheadBytesMax: READ_BYTES_MAX };
+  const sst = await Sst.open(source, options);
+  size = sizeAfter;
+  whole.reads.length = 0;
+  const valueOf = async (row: number) => (await sst.get((rows[row] as Row).key))?.value;
+  return { sst, valueOf, reads: whole.reads, blocks: cache.blocks };
+}
+
+it('reads what is asked for and nothing else, in as few reads as the limit allows', async () => {
+  const some = fc.uniqueArray(fc.nat(BLOCKS - 1), { maxLength: BLOCKS, size: 'max' });
+  await fc.assert(
+    fc.asyncProperty(some, async (asked) => {
+      const { valueOf, reads, blocks } = await newScene();
+      expect(await Promise.all(asked.map(valueOf))).toEqual(asked.map((row) => rows[row]?.value));
+      let expected = 0;
+      // Four blocks fit into a read, five do not.
+      for (let row = 0, joined = 0; row < BLOCKS; row += 1) {
+        joined = asked.includes(row) ? (joined % 4) + 1 : 0;
+        if (joined === 1) expected += 1;
+      }
+      expect(reads.length).toBe(expected);
+      expect(blocks.size).toBe(asked.length);
+      const values = asked.reduce((sum, row) => sum + (rows[row] as Row).value.length, 0);
+      expect(reads.reduce((sum, { length }) => sum + length, 0)).toBeLessThanOrEqual(
+        values + 64 * asked.length,
+      );
+      for (const block of blocks.values())
+        expect(block.valueBytes.buffer.byteLength).toBeLessThan(block.weight);
+    }),
+  );
+});
+
+it('a file that is too short fails only who wants what it lacks', async () => {
+  const { valueOf } = await newScene(1500);
+  const [first, second] = await Promise.allSettled([valueOf(0), valueOf(1)]);
+  expect(first).toEqual({ status: 'fulfilled', value: rows[0]?.value });
+  expect(second).toMatchObject({ status: 'rejected', reason: expect.any(ClorthoError) });
+});
