@@ -14,9 +14,14 @@ const quiet: OpenOptions = { compaction: 'manual', refreshMs: 1e9, tuning: { thr
 const keyOf = (row: number): string => `key/${String(row).padStart(6, '0')}`;
 
 /** Returns backends of a store of one large file. */
-async function newScene(): Promise<Backends> {
+async function newScene(blockBytes?: number): Promise<Backends> {
   const backends = newBackends();
-  const store = await open('memory:', { ...quiet, ...backends, families: { default: { codec: 'none' } } });
+  const store = await open('memory:', {
+    ...quiet,
+    ...backends,
+    families: { default: { codec: 'none' } },
+    tuning: { threads: 0, blockBytes },
+  });
   await store.write(
     Array.from({ length: ROWS }, (_, row) => ({ type: 'put', key: keyOf(row), value: `${row}`.repeat(25) })),
   );
@@ -127,8 +132,8 @@ async function drain(store: Store): Promise<void> {
 
 describe('getMany of cold keys', () => {
   /** Returns the GETs of some rows, their bytes, and how many of them were on their way at once. */
-  async function costOfMany(rows: readonly number[], options: OpenOptions = {}) {
-    const { objects, registers } = await newScene();
+  async function costOfMany(rows: readonly number[], options: OpenOptions = {}, blockBytes?: number) {
+    const { objects, registers } = await newScene(blockBytes);
     let [waiting, atOnce] = [0, 0];
     const slow = hookedObjects(objects, async () => {
       atOnce = Math.max(atOnce, (waiting += 1));
@@ -157,6 +162,26 @@ describe('getMany of cold keys', () => {
     expect(cost.bytes).toBeLessThan(20 * 33 * KIB);
   });
 
+  it('has no more than 64 requests on their way', async () => {
+    const cost = await costOfMany(
+      Array.from({ length: 200 }, (_, row) => 100 * row),
+      {},
+      KIB,
+    );
+    expect(cost).toMatchObject({ gets: 200, atOnce: 64 });
+  });
+
+  it('heeds range deletes that have to be loaded', async () => {
+    const backends = await newScene();
+    const writer = await open('memory:', { ...quiet, ...backends, tuning: { headFileBytes: 0 } });
+    await writer.write([{ type: 'deleteRange', start: keyOf(5), end: keyOf(7) }]);
+    await writer.close();
+    const store = await open('memory:', { ...quiet, ...backends });
+    const values = await store.getMany([4, 5, 6, 7].map(keyOf));
+    expect(values.map((value) => value?.length)).toEqual([25, undefined, undefined, 25]);
+    await store.close();
+  });
+
   it('in any order, some twice, reads a range once, in large requests side by side', async () => {
     const random = seededRandom(1);
     const cost = await costOfMany(Array.from({ length: 9000 }, () => 10_000 + randomBelow(random, 10_000)));
@@ -180,7 +205,7 @@ describe('getMany of cold keys', () => {
   );
 
   it('of more blocks than may be on their way joins neighbours all the same', async () => {
-    const cost = await costOfMany(Array.from({ length: 290 }, (_, row) => 29_000 - 100 * row));
+    const cost = await costOfMany(Array.from({ length: 290 }, (_, row) => 100 * ((37 * row) % 290)));
     expect(cost.bytes).toBeGreaterThan(100 * 32 * KIB);
     expect(cost.gets).toBeLessThan(30);
   });

@@ -71,7 +71,7 @@ export const BARS: readonly Bar[] = [
   ...[...READS, ...COMMITS, ...MIXED].map(
     (workload): Bar => ({ workload, measure: 'rssMiB', most: CACHE_MIB + RSS_MIB_BESIDE_CACHE }),
   ),
-  ...[...READS, 'latest', 'as-of', ...COMMITS].map(
+  ...[...READS, 'latest', 'as-of', ...COMMITS, 'fillrandom', ...MIXED].map(
     (workload): Bar => ({ workload, measure: 'stallMs', most: STALL_MS_MOST }),
   ),
 ];
