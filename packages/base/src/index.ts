@@ -22,6 +22,7 @@ export { type Clock, type SleepOptions, systemClock } from './clock.ts';
 export type { Cursor } from './cursor.ts';
 export { arrayOf, emptyArray } from './empty-array.ts';
 export { ClorthoError, type ErrorCode, isClorthoError } from './errors.ts';
+export { fetched } from './fetched.ts';
 export { freeMemory } from './free-memory.ts';
 export { type Hash64, hash32, hashBytes, hashWords } from './hash.ts';
 export { ID_LENGTH, ID_MIN, type IdSource, idAtTime, idSource, isId, timeOfId } from './ids.ts';

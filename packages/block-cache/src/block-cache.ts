@@ -78,6 +78,13 @@ export interface BlockCache<V> {
    * A value may have several pins, and counts against the budget as before. To delete or to set its key ends all of them.
    */
   pin(key: number): (() => void) | undefined;
+  /**
+   * Lends `bytes` of the budget that no value takes, and tells whether there are so many. The loan ends before any value is evicted, or with
+   * the next one that is granted: then `recall` is called, once, which must neither throw nor use the cache.
+   *
+   * @throws {ClorthoError} `CLORTHO_INVALID` if `bytes` is not a non-negative integer.
+   */
+  lend(bytes: number, recall: () => void): boolean;
   /** Removes the key. A load of it that is in flight is returned to its callers and not cached. */
   delete(key: number): void;
   /** Removes all keys in `[first, end)`, as {@link BlockCache.delete} does. */
@@ -141,6 +148,10 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       flights.delete(key);
     },
     pin: (key) => resident.pin(key),
+    lend(bytes, recall) {
+      requireLimit('bytes', bytes);
+      return resident.lend(bytes, recall);
+    },
     delete(key) {
       resident.delete(key);
       flights.delete(key);

@@ -11,7 +11,7 @@
  * point reads keep using. A hit only bumps a counter, so reading moves nothing.
  *
  * Invariants:
- * - The weights of resident entries never sum to more than `bytesMax`.
+ * - The weights of resident entries, and what is lent, never sum to more than `bytesMax`. Nothing is evicted while anything is lent.
  * - A ghost holds a key and no value; there are at most as many ghosts as the limit, or, without one, as
  *   resident entries.
  * - Pinned entries wait in a queue of their own, which eviction never looks at; from there they go to the main one.
@@ -40,6 +40,8 @@ export interface S3Fifo<V> {
   set(key: number, value: V, weight: number): void;
   /** Keeps the resident value from being evicted; returns what ends that, or `undefined` if there is none. */
   pin(key: number): (() => void) | undefined;
+  /** Lends room that is free, in place of what was lent before; `recall` is called when it is taken back. Tells whether it did. */
+  lend(bytes: number, recall: () => void): boolean;
   /** Forgets the key, its ghost included. */
   delete(key: number): void;
   /** Forgets all keys in `[first, end)`. */
@@ -59,6 +61,15 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
   const smallBytes = bytesMax * SMALL_SHARE;
   let evictions = 0;
   let inserted = 0;
+  let loan: { readonly bytes: number; readonly recall: () => void } | undefined;
+
+  const residentBytes = (): number => small.bytes + main.bytes + pinned.bytes;
+
+  const recallLoan = (): void => {
+    const ended = loan;
+    loan = undefined;
+    ended?.recall();
+  };
 
   const forget = (entry: Entry<V>): void => {
     unlink(entry);
@@ -96,7 +107,8 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
 
   // Each step frees an entry, promotes one, or takes a use away: no more than finitely many in a row free none.
   const makeRoom = (weight: number): void => {
-    while (small.bytes + main.bytes + pinned.bytes + weight > bytesMax) {
+    if (loan !== undefined && residentBytes() + loan.bytes + weight > bytesMax) recallLoan();
+    while (residentBytes() + weight > bytesMax) {
       const fromSmall = small.oldest;
       const fromMain = main.oldest;
       if (fromSmall !== undefined && (fromMain === undefined || small.bytes >= smallBytes)) {
@@ -125,7 +137,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     counts: () => ({
       evictions,
       inserted,
-      bytes: small.bytes + main.bytes + pinned.bytes,
+      bytes: residentBytes(),
       entries: small.entries + main.entries + pinned.entries,
     }),
     get(key) {
@@ -168,6 +180,12 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     pin(key) {
       const entry = known.get(key);
       return entry === undefined || entry.queue === ghosts ? undefined : pin(entry);
+    },
+    lend(bytes, recall) {
+      if (residentBytes() + bytes > bytesMax) return false;
+      recallLoan();
+      loan = { bytes, recall };
+      return true;
     },
     delete(key) {
       const entry = known.get(key);

@@ -123,6 +123,36 @@ describe('any sequence of steps', () => {
     );
   });
 
+  it('lends what no value takes, and takes it back before any is evicted', () => {
+    const kind = fc.constantFrom('set', 'set', 'lend', 'delete');
+    const steps = fc.array(fc.record({ kind, key: fc.nat(7), weight }), { maxLength: 60, size: 'max' });
+    fc.assert(
+      fc.property(fc.nat(60), steps, (bytesMax, all) => {
+        const weigh = (block: Block): number => block.weight;
+        const [cache, plain] = [blockCache({ bytesMax, weigh }), blockCache({ bytesMax, weigh })];
+        const loans = new Set<{ bytes: number }>();
+        const lent = (): number => [...loans].reduce((sum, { bytes }) => sum + bytes, 0);
+        for (const [serial, { kind, key, weight }] of all.entries()) {
+          const [before, lentBefore] = [cache.stats(), lent()];
+          if (kind === 'lend') {
+            const loan = { bytes: weight };
+            const isLent = cache.lend(weight, () => expect(loans.delete(loan)).toBe(true));
+            expect(isLent).toBe(before.bytes + weight <= bytesMax);
+            if (isLent) loans.add(loan);
+          } else if (kind === 'set') for (const one of [cache, plain]) one.set(key, { serial, weight });
+          else for (const one of [cache, plain]) one.delete(key);
+          const { bytes, evictions } = cache.stats();
+          expect(cache.stats()).toEqual(plain.stats());
+          expect(loans.size).toBeLessThanOrEqual(evictions > before.evictions ? 0 : 1);
+          expect(bytes + lent()).toBeLessThanOrEqual(bytesMax);
+          if (kind !== 'lend' && evictions === before.evictions && bytes + lentBefore <= bytesMax)
+            expect(lent()).toBe(lentBefore);
+        }
+      }),
+    );
+    expect(() => blockCache({ bytesMax: 1, weigh: () => 1 }).lend(-1, () => undefined)).toThrow(/bytes=-1/);
+  });
+
   it('takes no pin from others when one is released twice', () => {
     const cache = blockCache<Block>({ bytesMax: 1, weigh: (block) => block.weight });
     cache.set(1, { serial: 1, weight: 1 });

@@ -74,6 +74,8 @@ export interface StoreStats {
   readonly blockCache: Tables['blockStats'];
   /** Rows that were read lately, one by one. */
   readonly rowCache: RowCacheStats;
+  /** Where rows lie in cached blocks, as far as those leave memory for it. */
+  readonly hashIndex: Tables['index']['stats'];
   readonly openFiles: Tables['openStats'];
   /** `undefined` without a cache on disk. */
   readonly diskCache: DiskCacheStats | undefined;

@@ -461,6 +461,7 @@ export class Store {
       ...treeStats(keeper.view, catalog.families, pins, { put, committed }),
       blockCache: this.#tables.blockStats,
       rowCache: this.#known.stats,
+      hashIndex: this.#tables.index.stats,
       openFiles: this.#tables.openStats,
       diskCache: this.#files.diskStats,
       objects: countedSince(manifest.objects.counters, before.objects),

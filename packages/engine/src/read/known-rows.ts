@@ -84,6 +84,11 @@ export class KnownRows {
     return this.#rows.stats();
   }
 
+  /** Has the processor fetch what {@link writtenUpTo} looks at, while the caller waits for something else. */
+  prefetch({ low }: Hash64): void {
+    this.#written.prefetch(low | 0);
+  }
+
   /**
    * Returns the value of a key as of a time, which the caller owns, if it is known, or `null` if it is known to have none; `undefined` says
    * nothing. `hash` is that of the key.

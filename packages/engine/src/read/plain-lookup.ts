@@ -18,6 +18,14 @@ import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
 /** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
 const FOUND_IN_A_ROW = 8;
 
+/** Runs of fewer rows are merged before an index of them has paid. */
+const INDEXED_ROWS_MIN = 16_384;
+
+/** The key has a value, and the hash index shows it. */
+export const INDEXED = 3;
+
+type Outcome = Step | typeof INDEXED;
+
 /** See the module. */
 export class PlainLookup {
   /** The row that was found last; whoever asked clears it. */
@@ -32,17 +40,17 @@ export class PlainLookup {
   }
 
   /**
-   * Returns ROW if the key has a value, END if it has none, BLOCKED if that cannot be told here. `hash` is that of the key, and above
-   * `writtenUpTo` nobody has written it.
+   * Returns ROW or INDEXED if the key has a value, END if it has none, BLOCKED if that cannot be told here. `hash` is that of the key, and
+   * above `writtenUpTo` nobody has written it.
    */
-  find({ delta, current }: FamilyFiles, key: Uint8Array, hash: Hash64, writtenUpTo: number): Step {
+  find({ delta, current }: FamilyFiles, key: Uint8Array, hash: Hash64, writtenUpTo: number): Outcome {
     let step = this.#findInDelta(delta, key, hash, writtenUpTo);
     if (step === END) step = this.#findInCurrent(current, key, hash);
     return step === ROW && this.found.kind !== PUT ? END : step;
   }
 
-  #findInDelta(delta: readonly FileEntry[], key: Uint8Array, hash: Hash64, writtenUpTo: number): Step {
-    let step: Step = END;
+  #findInDelta(delta: readonly FileEntry[], key: Uint8Array, hash: Hash64, writtenUpTo: number): Outcome {
+    let step: Outcome = END;
     for (let at = 0; at < delta.length; at += 1) {
       const file = delta[at] as FileEntry;
       // Another file of the run that has the row may have a range delete over it; those of older runs cannot.
@@ -54,23 +62,28 @@ export class PlainLookup {
     return step;
   }
 
-  #findInCurrent(current: readonly FileEntry[], key: Uint8Array, hash: Hash64): Step {
-    let step: Step = END;
+  #findInCurrent(current: readonly FileEntry[], key: Uint8Array, hash: Hash64): Outcome {
+    let step: Outcome = END;
     // Bounds that were shortened may overlap.
     for (let at = firstReaching(current, key); step === END && at < current.length; at += 1) {
       const file = current[at] as FileEntry;
       if (!isFromLower(file, key)) break;
       step = this.#findIn(file, key, hash, this.#doubt === 0);
     }
-    this.#doubt = step === ROW ? Math.max(0, this.#doubt - 1) : FOUND_IN_A_ROW;
+    this.#doubt = step === ROW || step === INDEXED ? Math.max(0, this.#doubt - 1) : FOUND_IN_A_ROW;
     return step;
   }
 
-  #findIn(file: FileEntry, key: Uint8Array, hash: Hash64, isExpected: boolean): Step {
+  #findIn(file: FileEntry, key: Uint8Array, hash: Hash64, isExpected: boolean): Outcome {
+    const { index } = this.#tables;
+    const isIndexed = file.tier === 'current' || file.rows >= INDEXED_ROWS_MIN;
+    if (isIndexed && index.find(file.id, key, hash)) return INDEXED;
     const sst = this.#tables.get(file);
     if (sst === undefined) return BLOCKED;
     // Numbers with a sign are passed as they are; larger ones would be allocated.
     if (!isExpected && !sst.mayContain(hash.low | 0, hash.high | 0)) return END;
-    return file.merges > 0 ? BLOCKED : sst.findNewest(key, this.found);
+    const step = file.merges > 0 ? BLOCKED : sst.findNewest(key, this.found);
+    if (isIndexed && step === ROW) index.noteSearch(file.id, this.found.block);
+    return step;
   }
 }

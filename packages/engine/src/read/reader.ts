@@ -47,7 +47,7 @@ import type { Tables } from '../view/tables.ts';
 import { isSteady, type KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
 import { GETS_IN_FLIGHT_MAX, Lookups } from './lookups.ts';
-import { PlainLookup } from './plain-lookup.ts';
+import { INDEXED, PlainLookup } from './plain-lookup.ts';
 import { isWorthAnother, RangeScan, type ScanStart } from './range-scan.ts';
 import { readHistory } from './read-history.ts';
 import type { ReadTime } from './read-time.ts';
@@ -271,13 +271,10 @@ export class Reader {
     if (asOf !== undefined) checkHorizon(state, family, asOf);
     const hash = this.#hash;
     hashBytes(key, 0, key.length, hash);
-    const value = this.#context.known.get(
-      family,
-      filesOf(state, family),
-      asOf ?? state.head.upper,
-      key,
-      hash,
-    );
+    const { known, tables } = this.#context;
+    tables.index.prefetch(hash);
+    known.prefetch(hash);
+    const value = known.get(family, filesOf(state, family), asOf ?? state.head.upper, key, hash);
     if (value !== undefined) return value ?? undefined;
     return this.#peek(this.#target(state, family, timeOf(state, family, asOf, now)), key, hash);
   }
@@ -296,6 +293,8 @@ export class Reader {
     const { found } = this.#plain;
     try {
       const step = this.#plain.find(target.files, key, hash, writtenUpTo);
+      const { index } = target.tables;
+      if (step === INDEXED) return valueOfWords(index.valueWords, index.valueStart, index.valueEnd);
       if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
       this.#context.known.note(target, key, hash, found);
       return valueOfWords(found.valueWords, found.valueStart, found.valueEnd);

@@ -11,6 +11,7 @@
  * - A key that was written above the timestamp that is returned is never overlooked; one that was not may seem to have been.
  * - Memory is never more than the budget.
  */
+import { fetched } from '@clortho/base';
 import { NEVER } from '@clortho/sst';
 
 /** Three are set for a key, in one word: of the others, one in a hundred seems to be there when a filter is full. */
@@ -45,6 +46,11 @@ export class RecentKeys {
     filters[newer] = (filters[newer] as number) | bitsOf(high);
     this.#count += 1;
     if (timestamp > this.#last) this.#last = timestamp;
+  }
+
+  /** Has the processor fetch the words of a key. */
+  prefetch(low: number): void {
+    if (this.#filters !== undefined) fetched[0] = this.#filters[2 * (low & (this.#words - 1))] as number;
   }
 
   /** Returns a timestamp above which the key with this hash was not taken in; `NEVER` if it may have been just now. */

@@ -11,6 +11,7 @@ import { type BlockCache, blockCache } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { copyInTurns } from '../pace.ts';
+import { HashIndex } from './hash-index.ts';
 import { OpenFile, TAIL_WEIGHT } from './open-file.ts';
 import type { MergeRead, StoredFile, StoredFiles } from './stored-files.ts';
 
@@ -33,6 +34,8 @@ export interface TablesContext {
 
 /** The open files of a store. */
 export class Tables {
+  /** Where rows lie in the blocks of the cache. */
+  readonly index: HashIndex;
   readonly #context: TablesContext;
   readonly #blocks: BlockCache<Block>;
   readonly #open: BlockCache<OpenFile>;
@@ -43,6 +46,7 @@ export class Tables {
   constructor(context: TablesContext) {
     this.#context = context;
     this.#blocks = blockCache<Block>({ bytesMax: context.cacheBytes, weigh: (block) => block.weight });
+    this.index = new HashIndex(this.#blocks);
     this.#open = blockCache<OpenFile>({
       bytesMax: context.tableBytes,
       weigh: ({ weight }) => weight,
@@ -173,6 +177,7 @@ export class Tables {
       this.#numbers.delete(id);
       this.#resident(number)?.forget();
       this.#open.delete(number);
+      this.index.forget(id);
       this.#blocks.deleteRange(number * BLOCKS_PER_FILE, number * BLOCKS_PER_FILE + blocks);
     }
   }

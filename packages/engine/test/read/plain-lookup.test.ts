@@ -1,5 +1,6 @@
 /** The lookup of newest rows, over runs whose files have wider bounds than rows, as long keys and splits leave them. */
 import { EMPTY_BYTES, encodeUtf8, hashBytes } from '@clortho/base';
+import { blockCache } from '@clortho/block-cache';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import {
   BLOCKED,
@@ -19,6 +20,7 @@ import { expect, it } from 'vitest';
 import { fileEntryOf } from '../../src/commit/file-entry-of.ts';
 import { open } from '../../src/index.ts';
 import { PlainLookup } from '../../src/read/plain-lookup.ts';
+import { HashIndex } from '../../src/view/hash-index.ts';
 import type { Tables } from '../../src/view/tables.ts';
 import { newBackends } from '../support/backends.ts';
 
@@ -73,7 +75,8 @@ function lookUp(runs: readonly Run[]): (number | string)[] {
     current: entries.at(-1) ?? [],
     history: [],
   };
-  const lookup = new PlainLookup({ get: ({ id }: FileEntry) => ssts.get(id) } as unknown as Tables);
+  const index = new HashIndex(blockCache({ bytesMax: 0, weigh: ({ weight }) => weight }));
+  const lookup = new PlainLookup({ index, get: ({ id }: FileEntry) => ssts.get(id) } as unknown as Tables);
   return Array.from({ length: KEYS }, (_, number) => {
     const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
     hashBytes(key, 0, key.length, hash);

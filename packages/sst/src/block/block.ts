@@ -9,7 +9,7 @@
  * Invariants:
  * - Immutable: views of its arrays stay valid for as long as they are referenced, whatever the cache does.
  */
-import { writeBytes } from '@clortho/base';
+import { fetched, writeBytes } from '@clortho/base';
 import type { Integers } from '../column/integers.ts';
 import { type Keys, keysWeight, ROW_TABLE } from '../column/keys.ts';
 import { countBefore, hasKeyAt, likelyRowOf } from '../column/search-keys.ts';
@@ -19,9 +19,6 @@ const { KEY_START, ROW_NUMBERS, VALUE_START } = ROW_TABLE;
 
 /** What an object and its typed arrays cost besides their elements, roughly. */
 const OVERHEAD_BYTES = 680;
-
-/** Takes bytes that are read only to have the processor fetch them beside others: JavaScript has no prefetch, and what is not used is not read. */
-const fetched = new Float64Array(1);
 
 /** So many rows of the row table fit into a line of the processor's cache, and more timestamps. */
 const LINE_ROWS = 5;

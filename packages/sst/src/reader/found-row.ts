@@ -18,6 +18,11 @@ export class FoundRow {
     this.#block = undefined;
   }
 
+  /** The block that has it. */
+  get block(): Block {
+    return this.#block as Block;
+  }
+
   /** Put, delete or merge operand. */
   get kind(): RowKind {
     return (this.#block as Block).kindAt(this.#row);
