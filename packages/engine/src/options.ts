@@ -94,7 +94,7 @@ export interface OpenOptions {
 
   /** How old a view may be before others' commits are fetched; 1,000 by default. */
   readonly refreshMs?: number | undefined;
-  /** Memory for decoded blocks, of which an eighth is for rows that were read lately; 256 MiB by default. */
+  /** Memory for decoded blocks, of which an eighth is for rows that were read lately, and what blocks leave for an index of theirs; 256 MiB by default. */
   readonly cacheBytes?: number | undefined;
   /** Memory for open files (indexes and filters); 64 MiB by default. */
   readonly tableBytes?: number | undefined;
@@ -114,6 +114,8 @@ export interface OpenOptions {
   readonly compaction?: 'auto' | 'manual' | undefined;
   /** Called with what an operator should know of; what it throws is an error that nobody caught. `stats()` has the same facts. */
   readonly onEvent?: ((event: StoreEvent) => void) | undefined;
+  /** Gives up opening, and means nothing afterwards. A store whose creation had begun may be there all the same. */
+  readonly signal?: AbortSignal | undefined;
   /** Tuning; the defaults are meant to be right. */
   readonly tuning?: Tuning | undefined;
 }

@@ -427,10 +427,15 @@ export class Store {
     return this.#compactor.compactAll(options.signal);
   }
 
-  /** Runs one pass of garbage collection. An object goes at the second pass after it lost its last reference. */
-  async gc(): Promise<GcResult> {
+  /**
+   * Runs one pass of garbage collection. An object goes at the second pass after it lost its last reference. A pass that is aborted may have
+   * deleted some garbage.
+   */
+  async gc(options: CallOptions = {}): Promise<GcResult> {
     this.#checkWritable();
-    return this.#collector.pass();
+    checkNames(options, 'gc');
+    throwIfAborted(options.signal);
+    return abortable(this.#collector.pass(options.signal), options.signal);
   }
 
   /**

@@ -3,7 +3,14 @@ import { systemClock } from '@clortho/base';
 import { expect, it } from 'vitest';
 import { open } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
-import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
+import {
+  contentsOf,
+  hookedObjects,
+  hookedRegisters,
+  newBackends,
+  newGate,
+  objectKeys,
+} from './support/backends.ts';
 
 it('a read is aborted while its file is being opened', async () => {
   const backends = newBackends();
@@ -91,5 +98,56 @@ it('a read is aborted while it waits for the newest commits', async () => {
     expect([read.toString(), await code]).toEqual([read.toString(), 'CLORTHO_ABORTED']);
   }
   gate.open();
+  await store.close();
+});
+
+it('opening is given up while a backend does not answer, and creates nothing when it does', async () => {
+  const backends = newBackends();
+  const gate = newGate();
+  const registers = hookedRegisters(backends.registers, () => gate.wait());
+  const stop = new AbortController();
+  const code = codeOf(() => open('memory:', { ...backends, registers, signal: stop.signal }));
+  await gate.reached;
+  stop.abort();
+  expect(await code).toBe('CLORTHO_ABORTED');
+  gate.open();
+  await systemClock.sleep(20);
+  expect(await codeOf(() => open('memory:', { ...backends, signal: stop.signal }))).toBe('CLORTHO_ABORTED');
+  expect(await contentsOf(backends)).toEqual({});
+});
+
+it('the signal of opening means nothing to a store that is open', async () => {
+  const stop = new AbortController();
+  const store = await open('memory:', { signal: stop.signal });
+  stop.abort();
+  await store.put('k', 'v');
+  expect(text(await store.get('k', { atLeast: 'latest' }))).toBe('v');
+  await store.close();
+});
+
+it('garbage collection is given up while it lists, and deletes nothing afterwards', async () => {
+  const backends = newBackends();
+  const gate = newGate();
+  let isStalling = false;
+  const objects = hookedObjects(backends.objects, (call) =>
+    isStalling && call === 'list' ? gate.wait() : undefined,
+  );
+  const tuning = { threads: 0, headFileBytes: 0 };
+  const store = await open('memory:', { ...backends, objects, compaction: 'manual', tuning });
+  for (const value of ['1', '2', '3']) await store.put('k', value);
+  await store.compact();
+  await systemClock.sleep(2);
+  await store.gc();
+  const before = await objectKeys(backends.objects);
+  isStalling = true;
+  const stop = new AbortController();
+  const code = codeOf(() => store.gc({ signal: stop.signal }));
+  await gate.reached;
+  stop.abort();
+  expect(await code).toBe('CLORTHO_ABORTED');
+  gate.open();
+  await systemClock.sleep(20);
+  expect(await objectKeys(backends.objects)).toEqual(before);
+  expect((await store.gc()).objectsDeleted).toBeGreaterThan(0);
   await store.close();
 });

@@ -171,6 +171,22 @@ describe('getMany of cold keys', () => {
     expect(cost).toMatchObject({ gets: 200, atOnce: 64 });
   });
 
+  it('in a transaction is loaded by block as well, beneath its own writes', async () => {
+    const store = await open('memory:', { ...quiet, ...(await newScene()), cacheBytes: 0 });
+    await store.get(keyOf(ROWS - 1));
+    const before = (await store.stats()).objects.gets;
+    const rows = Array.from({ length: 1000 }, (_, row) => 10_000 + row);
+    await store.transact(async (transaction) => {
+      transaction.put(keyOf(10_001), 'own');
+      transaction.del(keyOf(10_003));
+      const values = await transaction.getMany(rows.map(keyOf));
+      expect((await store.stats()).objects.gets - before).toBe(1);
+      const expected = rows.map((row): string | undefined => `${row}`.repeat(25));
+      expect(values.map(text)).toEqual(expected.with(1, 'own').with(3, undefined));
+    });
+    await store.close();
+  });
+
   it('heeds range deletes that have to be loaded', async () => {
     const backends = await newScene();
     const writer = await open('memory:', { ...quiet, ...backends, tuning: { headFileBytes: 0 } });

@@ -12,15 +12,10 @@ export function keyBytes(key: Bytes, what = 'key'): Uint8Array {
   return sized(toBytes(key, what), KEY_BYTES_MAX, what);
 }
 
-/**
- * Returns the bytes of several keys, as {@link keyBytes} does of one.
- *
- * @throws {ClorthoError} `CLORTHO_INVALID`, also if `keys` is no array.
- */
-export function allKeyBytes(keys: readonly Bytes[]): Uint8Array[] {
+/** Throws `CLORTHO_INVALID` if `keys` is no array. */
+export function checkKeys(keys: readonly Bytes[]): void {
   if (!Array.isArray(keys))
     throw new ClorthoError('CLORTHO_INVALID', `keys are an array: found=${typeof keys}`);
-  return (keys as readonly Bytes[]).map((key) => keyBytes(key));
 }
 
 /**

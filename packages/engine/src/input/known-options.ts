@@ -7,6 +7,7 @@
 import { ClorthoError } from '@clortho/base';
 import type { HedgeOptions } from '@clortho/object-store';
 import type {
+  CallOptions,
   ChunkOptions,
   DelOptions,
   HistoryOptions,
@@ -56,6 +57,7 @@ type Kind =
   | 'prune'
   | 'history'
   | 'warm'
+  | 'gc'
   | 'write'
   | 'put'
   | 'del'
@@ -90,6 +92,7 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
   prune: namesOf<Prune>({ mayMatch: true, where: true, onEnd: true }),
   history: namesOf<HistoryOptions>({ family: true, from: true, to: true, atLeast: true, signal: true }),
   warm: namesOf<WarmOptions>({ ...range, family: true, onProgress: true, signal: true }),
+  gc: namesOf<CallOptions>({ signal: true }),
   write: namesOf<WriteOptions>(write),
   put: namesOf<PutOptions>({ ...write, family: true, ifAbsent: true, ifVersion: true }),
   del: namesOf<DelOptions>({ ...write, family: true }),
@@ -122,6 +125,7 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
     closeMsMax: true,
     compaction: true,
     onEvent: true,
+    signal: true,
     tuning: true,
   }),
   aws: namesOf<AwsOptions>({

@@ -12,7 +12,7 @@
  * - Whatever cannot be read, for damage or a newer format, ends the pass before it has deleted anything.
  * - A store that has files keeps an object, also while all of them lie in heads: a place without any is taken for a new one.
  */
-import { ClorthoError, idAtTime, isClorthoError, timeOfId } from '@clortho/base';
+import { ClorthoError, idAtTime, isClorthoError, throwIfAborted, timeOfId } from '@clortho/base';
 import {
   allFiles,
   decodeHead,
@@ -83,9 +83,9 @@ export class GarbageCollector {
   /**
    * Runs one pass.
    *
-   * @throws {ClorthoError} what registers and objects throw; nothing that is referenced was deleted then.
+   * @throws {ClorthoError} `CLORTHO_ABORTED`; what registers and objects throw; nothing that is referenced was deleted then.
    */
-  async pass(): Promise<GcResult> {
+  async pass(signal?: AbortSignal): Promise<GcResult> {
     const { manifest, keeper, workingSince } = this.#context;
     const nowMs = Math.floor(manifest.clock.now() / 1000);
     const working = workingSince();
@@ -98,11 +98,11 @@ export class GarbageCollector {
     // One that was recorded before the clock was set back is of no use.
     const isKnown = this.#mark !== undefined && this.#mark <= idAtTime(Math.max(nowMs, aboveMs));
     const mark = isKnown ? this.#mark : undefined;
-    const found = await this.#collect(mark, isAhead ? lowestFloor(heads) : undefined);
+    const found = await this.#collect(mark, isAhead ? lowestFloor(heads) : undefined, signal);
     this.#mark = idAtTime(isAhead ? aboveMs : sinceMs);
     const longAgo = idAtTime(Math.max(0, sinceMs - GRACE_MS));
     if (mark !== undefined || found.oldestWaiting >= longAgo) return found.result;
-    const { result } = await this.#collect(longAgo, undefined);
+    const { result } = await this.#collect(longAgo, undefined, signal);
     return {
       ...result,
       objectsDeleted: found.result.objectsDeleted + result.objectsDeleted,
@@ -113,12 +113,17 @@ export class GarbageCollector {
   /**
    * Raises the floor to `mark`, if there is one, and deletes what lies below the floor then, or below `limit`, and is not referenced.
    */
-  async #collect(mark: string | undefined, limit: string | undefined): Promise<Collected> {
+  async #collect(
+    mark: string | undefined,
+    limit: string | undefined,
+    signal: AbortSignal | undefined,
+  ): Promise<Collected> {
     const { manifest, keeper } = this.#context;
     // Pins that cannot be read are found out before anything has changed; which ones count is decided below.
     const pinned: PinnedKeys = new Map();
     await this.#readHeld(pinned);
     for (;;) {
+      throwIfAborted(signal);
       const before = await this.#mapVersion();
       if (mark !== undefined) {
         await keeper.refresh();
@@ -138,7 +143,7 @@ export class GarbageCollector {
       return { result, oldestWaiting: LAST };
     }
     for (const { id } of pins.pins) for (const key of pinned.get(id) ?? []) live.add(key);
-    const { oldestWaiting, ...swept } = await this.#sweep(live, limit ?? lowestFloor(shards));
+    const { oldestWaiting, ...swept } = await this.#sweep(live, limit ?? lowestFloor(shards), signal);
     return { result: { ...swept, sessions }, oldestWaiting };
   }
 
@@ -193,6 +198,7 @@ export class GarbageCollector {
   async #sweep(
     live: ReadonlySet<string>,
     floor: string,
+    signal: AbortSignal | undefined,
   ): Promise<Omit<GcResult, 'sessions'> & Pick<Collected, 'oldestWaiting'>> {
     const { objects } = this.#context.manifest;
     const below: ObjectEntry[] = [];
@@ -201,7 +207,7 @@ export class GarbageCollector {
     let isPlaceKnown = live.size === 0;
     let first: string | undefined;
     for (const prefix of ['sst/', 'checkpoint/', 'pin/']) {
-      for await (const object of objects.list(prefix)) {
+      for await (const object of objects.list(prefix, { signal })) {
         const { key } = object;
         const id = idOf(key);
         if (prefix !== 'pin/') first ??= key;
@@ -215,7 +221,10 @@ export class GarbageCollector {
     }
     // Always the first, so that collectors that run at the same time leave the same one.
     const doomed = isPlaceKnown ? below : below.filter(({ key }) => key !== first);
-    await objects.delete(doomed.map(({ key }) => key));
+    await objects.delete(
+      doomed.map(({ key }) => key),
+      { signal },
+    );
     const bytesDeleted = doomed.reduce((sum, { bytes }) => sum + bytes, 0);
     return { objectsDeleted: doomed.length, bytesDeleted, objectsWaiting, oldestWaiting };
   }

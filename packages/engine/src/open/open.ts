@@ -7,9 +7,11 @@ import {
   type Random,
   systemClock,
   systemRandom,
+  throwIfAborted,
 } from '@clortho/base';
 import { decodeShardMap, type ManifestContext, SHARD_MAP_KEY, type ShardMap } from '@clortho/manifest';
 import type { Register } from '@clortho/registers';
+import { abortable } from '../abortable.ts';
 import { Catalog } from '../catalog/catalog.ts';
 import { decodeStoreRecord, STORE_KEY, type StoreRecord } from '../catalog/record.ts';
 import { Metrics } from '../metrics/metrics.ts';
@@ -30,15 +32,27 @@ import { openCacheOf } from './open-disk-cache.ts';
  * @throws {ClorthoError} `CLORTHO_INVALID` if the URL or an option is malformed or contradicts what the store was
  *   created with; `CLORTHO_NOT_FOUND` if the store (or its bucket or table) is missing; `CLORTHO_UNSUPPORTED` if
  *   its format is newer; `CLORTHO_CORRUPT` if what is there is no store; `CLORTHO_UNAVAILABLE` if a backend cannot
- *   be reached or refuses the credentials.
+ *   be reached or refuses the credentials; `CLORTHO_ABORTED`.
  */
 export async function open(url: string | URL, given: OpenOptions = {}): Promise<Store> {
   checkOptions(given);
   const options: OpenOptions = { ...given, onEvent: given.onEvent && safely(given.onEvent) };
+  throwIfAborted(options.signal);
+  const opened = openChecked(String(url), options);
+  try {
+    return await abortable(opened, options.signal);
+  } catch (error) {
+    // One that comes after its caller gave up is nobody's.
+    opened.then((store) => store.close()).catch(() => undefined);
+    throw error;
+  }
+}
+
+async function openChecked(url: string, options: OpenOptions): Promise<Store> {
   const obstacle = await checkNewStore(options);
   const isWanted = options.create !== 'never' && options.readOnly !== true;
   try {
-    return await openAt(String(url), options, isWanted && obstacle === undefined);
+    return await openAt(url, options, isWanted && obstacle === undefined);
   } catch (error) {
     if (isWanted && obstacle !== undefined && isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw obstacle;
     throw error;
@@ -57,7 +71,7 @@ async function openAt(url: string, options: OpenOptions, mayCreate: boolean): Pr
     close: () => backends.close(),
   };
   try {
-    const reached = reachObjects(observed);
+    const reached = reachObjects(observed, options.signal);
     // Waited for below, on every path; until then it must not count as unhandled.
     reached.catch(() => undefined);
     try {
@@ -99,7 +113,7 @@ async function findStore(
   mayCreate: boolean,
 ): Promise<FoundStore | undefined> {
   const at = backends.objects.name;
-  const found = await readStore(backends);
+  const found = await readStore(backends, options.signal);
   if (found === undefined && !mayCreate)
     throw new ClorthoError('CLORTHO_NOT_FOUND', `there is no store, create it first: at=${at}`);
   if (found !== undefined && options.create === 'new')
@@ -123,6 +137,7 @@ async function openOn(
   if (found === undefined) {
     await reached;
     await refuseFilesOfOthers(backends);
+    throwIfAborted(options.signal);
     const id = await createStore({ registers, ids, random }, options);
     found = await readStore(backends);
     if (found === undefined)
@@ -136,6 +151,7 @@ async function openOn(
   const catalog = await Catalog.of(registers, objects.name, found.record, options.families ?? {});
   // The heads are read first: nothing is added to a store that cannot be opened.
   const [keeper] = await Promise.all([ViewKeeper.open(manifest, found.record.id, found.map), reached]);
+  throwIfAborted(options.signal);
   if (options.readOnly !== true) {
     await catalog.ensure(options.families ?? {});
   }
@@ -154,9 +170,9 @@ async function openOn(
   });
 }
 
-async function readStore(backends: Backends): Promise<FoundStore | undefined> {
+async function readStore(backends: Backends, signal?: AbortSignal): Promise<FoundStore | undefined> {
   const at = backends.registers.name;
-  const [store, map] = await readBoth(backends, [STORE_KEY, SHARD_MAP_KEY]);
+  const [store, map] = await readBoth(backends, [STORE_KEY, SHARD_MAP_KEY], signal);
   if (store === undefined) {
     // Written together with the map, the record cannot be missing alone; written after it, it can.
     if (map === undefined || !backends.registers.supports.atomicMany) return undefined;
@@ -186,16 +202,17 @@ async function refuseFilesOfOthers(backends: Backends): Promise<void> {
 }
 
 /** Finds a missing bucket or refused credentials now, not at the first write: lists a folder that is always empty. */
-async function reachObjects({ objects }: Backends): Promise<void> {
-  await objects.list('reach/')[Symbol.asyncIterator]().next();
+async function reachObjects({ objects }: Backends, signal: AbortSignal | undefined): Promise<void> {
+  await objects.list('reach/', { signal })[Symbol.asyncIterator]().next();
 }
 
 async function readBoth(
   { registers }: Backends,
   keys: readonly string[],
+  signal: AbortSignal | undefined,
 ): Promise<readonly (Register | undefined)[]> {
-  if (registers.supports.atomicMany) return registers.read(keys);
-  return Promise.all(keys.map(async (key) => (await registers.read([key]))[0]));
+  if (registers.supports.atomicMany) return registers.read(keys, { signal });
+  return Promise.all(keys.map(async (key) => (await registers.read([key], { signal }))[0]));
 }
 
 function checkAgainst(record: StoreRecord, map: ShardMap, options: OpenOptions): void {

@@ -36,7 +36,8 @@ import type {
   Timestamp,
 } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
-import { allKeyBytes, keyBytes } from '../input/bytes.ts';
+import { checkKeys, keyBytes } from '../input/bytes.ts';
+import { KeyList } from '../input/key-list.ts';
 import { checkReadNames } from '../input/known-options.ts';
 import { keyIntervalOf } from '../input/range.ts';
 import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
@@ -71,6 +72,12 @@ export interface ViewSource {
 
 /** What memory has to say of a key: its value, that it has none, or nothing. */
 type Peeked = OwnBytes | undefined | typeof NOT_RESIDENT;
+
+/** The visible version of a key; the value is a copy. */
+export interface FoundVersion {
+  readonly value: OwnBytes;
+  readonly timestamp: number;
+}
 
 /** What a reader needs. */
 export interface ReaderContext {
@@ -164,15 +171,39 @@ export class Reader {
     family: Family,
     key: Uint8Array,
     signal?: AbortSignal,
-  ): Promise<{ readonly value: OwnBytes; readonly timestamp: number } | undefined> {
+  ): Promise<FoundVersion | undefined> {
     const turn = this.#context.turns.wait(1);
     if (turn !== undefined) await abortable(turn, signal);
     const now = this.#nowOf(family);
     return this.#restarting(view, signal, (known) => {
       const state = stateOf(known, key);
       const target = this.#target(state, family, latestTime(state, now));
-      const use = (resolved: Resolved) => ({ value: valueOf(resolved), timestamp: resolved.timestamp });
-      return this.#lookup(target, key, use, signal);
+      return this.#lookup(target, key, foundOf, signal);
+    });
+  }
+
+  /** As {@link Reader.rowIn}, of keys that do not change any more; what they need is loaded by file and block. */
+  async manyIn(
+    view: StoreView,
+    family: Family,
+    keys: readonly Uint8Array[],
+    signal?: AbortSignal,
+  ): Promise<(FoundVersion | undefined)[]> {
+    const { turns } = this.#context;
+    const turn = turns.wait(1);
+    if (turn !== undefined) await abortable(turn, signal);
+    const now = this.#nowOf(family);
+    return this.#restarting(view, signal, async (known) => {
+      const found = new Array<FoundVersion | undefined>(keys.length);
+      const lookups = new Lookups(found, foundOf, turns, signal);
+      for (const [place, key] of keys.entries()) {
+        throwIfAborted(signal);
+        const state = stateOf(known, key);
+        const pause = lookups.add(this.#target(state, family, latestTime(state, now)), key, place);
+        if (pause !== undefined) await pause;
+      }
+      await lookups.finish();
+      return found;
     });
   }
 
@@ -205,16 +236,18 @@ export class Reader {
     if (options !== NO_OPTIONS) checkReadNames(options);
     throwIfAborted(options.signal);
     const family = this.#context.family(options.family);
-    const all = allKeyBytes(keys);
-    const turn = this.#context.turns.wait(all.length);
+    checkKeys(keys);
+    const turn = this.#context.turns.wait(keys.length);
+    if (turn !== undefined || keys.length > KEYS_AT_ONCE_MAX)
+      return this.#loadMany(new KeyList(keys), family, ownedRead(options), turn);
+    const all = keys.map((key) => keyBytes(key));
     const start = this.#startNow(options, all);
-    if (start === undefined || turn !== undefined || all.length > KEYS_AT_ONCE_MAX)
-      return this.#loadMany(all.map(copyOf), family, ownedRead(options), turn);
+    if (start === undefined) return this.#loadMany(new KeyList(all), family, ownedRead(options));
     const values = new Array<OwnBytes | undefined>(all.length);
     const now = this.#nowOf(family);
     for (const [index, key] of all.entries()) {
       const found = this.#peekAt(stateOf(start.view, key), family, key, start.timestamp, now);
-      if (found === NOT_RESIDENT) return this.#loadMany(all.map(copyOf), family, ownedRead(options));
+      if (found === NOT_RESIDENT) return this.#loadMany(new KeyList(all), family, ownedRead(options));
       values[index] = found;
     }
     return values;
@@ -341,7 +374,7 @@ export class Reader {
   }
 
   async #loadMany(
-    keys: readonly Uint8Array[],
+    keys: KeyList,
     family: Family,
     options: ReadOptions,
     turn?: Promise<void>,
@@ -355,7 +388,8 @@ export class Reader {
       const values = new Array<OwnBytes | undefined>(keys.length);
       const { turns } = this.#context;
       const lookups = new Lookups(values, this.#valueOf, turns, options.signal);
-      for (const [place, key] of keys.entries()) {
+      let place = 0;
+      for (const key of keys) {
         throwIfAborted(options.signal);
         const state = stateOf(asOf.view, key);
         const found = this.#peekAt(state, family, key, asOf.timestamp, now);
@@ -364,6 +398,7 @@ export class Reader {
           found === NOT_RESIDENT
             ? lookups.add(this.#target(state, family, timeOf(state, family, asOf.timestamp, now)), key, place)
             : turns.goOn(1);
+        place += 1;
         if (pause !== undefined) await pause;
       }
       await lookups.finish();
@@ -494,6 +529,6 @@ function filesOf({ files }: ShardState, { record }: Family): FamilyFiles {
   return files.get(record.number) ?? NO_FILES;
 }
 
-function copyOf(bytes: Uint8Array): Uint8Array {
-  return copyBytes(bytes);
+function foundOf(resolved: Resolved): FoundVersion {
+  return { value: valueOf(resolved), timestamp: resolved.timestamp };
 }

@@ -27,10 +27,7 @@ export function peekLookup<T>(
   lookup.start(target, key, hash, writtenUpTo);
   if (lookup.step() === BLOCKED) return NOT_RESIDENT;
   const resolved = lookup.resolve();
-  if (resolved === BLOCKED) return NOT_RESIDENT;
-  const result = resolved === undefined ? undefined : use(resolved, target, key);
-  lookup.end();
-  return result;
+  return resolved === BLOCKED ? NOT_RESIDENT : endLookup(lookup, resolved, target, key, use);
 }
 
 /** Returns what `use` makes of the found version, or `undefined` if the key is absent; loads what is missing. */
@@ -58,15 +55,23 @@ export function resolveLookup<T>(
   use: UseFound<T>,
   signal: AbortSignal | undefined,
 ): T | undefined | Promise<T | undefined> {
-  const end = (resolved: Resolved | undefined | typeof BLOCKED): T | undefined => {
-    if (resolved === BLOCKED) throw new TypeError('loaded range deletes are at hand');
-    const result = resolved === undefined ? undefined : use(resolved, target, key);
-    lookup.end();
-    return result;
-  };
   const resolved = lookup.resolve();
-  if (resolved !== BLOCKED) return end(resolved);
-  return abortable(loadRangeDeletes(target.tables, target.files.delta), signal).then(() =>
-    end(lookup.resolve()),
-  );
+  if (resolved !== BLOCKED) return endLookup(lookup, resolved, target, key, use);
+  return abortable(loadRangeDeletes(target.tables, target.files.delta), signal).then(() => {
+    const again = lookup.resolve();
+    if (again === BLOCKED) throw new TypeError('loaded range deletes are at hand');
+    return endLookup(lookup, again, target, key, use);
+  });
+}
+
+function endLookup<T>(
+  lookup: Lookup,
+  resolved: Resolved | undefined,
+  target: LookupTarget,
+  key: Uint8Array,
+  use: UseFound<T>,
+): T | undefined {
+  const result = resolved === undefined ? undefined : use(resolved, target, key);
+  lookup.end();
+  return result;
 }

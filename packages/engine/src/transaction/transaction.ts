@@ -5,15 +5,13 @@
  * - All reads see one cut across shards, and the transaction's own writes on top of it.
  * - Nothing of it is visible to others, or durable, before it commits.
  */
-import { ClorthoError, compareBytes, copyBytes, type KeyInterval, throwIfAborted } from '@clortho/base';
+import { ClorthoError, compareBytes, type KeyInterval, throwIfAborted } from '@clortho/base';
 import type { Bytes, CallOptions, KeyRange, Operation, OwnBytes, ScanRow } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
-import { allKeyBytes, ownedKeyBytes } from '../input/bytes.ts';
+import { checkKeys, ownedKeyBytes } from '../input/bytes.ts';
 import { checkNames } from '../input/known-options.ts';
 import { checkOrder, keyIntervalOf, ownedRange } from '../input/range.ts';
-import { overlapping } from '../overlapping.ts';
-import { GETS_IN_FLIGHT_MAX } from '../read/lookups.ts';
-import type { Reader } from '../read/reader.ts';
+import type { FoundVersion, Reader } from '../read/reader.ts';
 import type { StoreView } from '../view/store-view.ts';
 import {
   ABSENT,
@@ -68,7 +66,14 @@ export class Transaction {
     this.#check(options, 'transactionRead');
     const family = this.#familyOf(options.family);
     const own = ownedKeyBytes(key);
-    return this.#read(family, own, this.#writes.effectOn(family, own), options.signal);
+    const effect = this.#writes.effectOn(family, own);
+    if (isDecisive(effect)) return valueAfter(family, effect, undefined);
+    return this.#valueOf(
+      family,
+      own,
+      effect,
+      await this.#reader.rowIn(this.#view, family, own, options.signal),
+    );
   }
 
   /** Returns the values of keys, in their order. */
@@ -78,27 +83,27 @@ export class Transaction {
   ): Promise<(OwnBytes | undefined)[]> {
     this.#check(options, 'transactionRead');
     const family = this.#familyOf(options.family);
+    checkKeys(keys);
+    const own = Array.from(keys, (key) => ownedKeyBytes(key));
     // What the transaction writes from here on is not seen, however long the reads take.
-    const reads = allKeyBytes(keys).map((key) => {
-      const own = copyBytes(key);
-      return { own, effect: this.#writes.effectOn(family, own) };
-    });
-    const values = new Array<OwnBytes | undefined>(reads.length);
-    await overlapping(reads.length, GETS_IN_FLIGHT_MAX, async (index) => {
-      const { own, effect } = reads[index] as (typeof reads)[number];
-      values[index] = await this.#read(family, own, effect, options.signal);
-    });
-    return values;
+    const effects = own.map((key) => this.#writes.effectOn(family, key));
+    const asked = own.filter((_, place) => !isDecisive(effects[place] as Effect));
+    const found = await this.#reader.manyIn(this.#view, family, asked, options.signal);
+    let next = 0;
+    return effects.map((effect, place) =>
+      isDecisive(effect)
+        ? valueAfter(family, effect, undefined)
+        : this.#valueOf(family, own[place] as Uint8Array, effect, found[next++]),
+    );
   }
 
-  async #read(
+  /** Notes what the store has of a key, and returns what the transaction's own writes make of it. */
+  #valueOf(
     family: Family,
     key: Uint8Array,
     effect: Effect,
-    signal: AbortSignal | undefined,
-  ): Promise<OwnBytes | undefined> {
-    if (effect.kind === 'absent' || effect.kind === 'value') return valueAfter(family, effect, undefined);
-    const found = await this.#reader.rowIn(this.#view, family, key, signal);
+    found: FoundVersion | undefined,
+  ): OwnBytes | undefined {
     this.#reads.addPoint(family, key, found?.timestamp);
     return valueAfter(family, effect, found?.value);
   }
@@ -218,6 +223,11 @@ export class Transaction {
     throwIfAborted(options.signal);
     if (this.#ended) throw new ClorthoError('CLORTHO_CLOSED', 'the transaction has ended');
   }
+}
+
+/** Tells whether own writes leave nothing of what the store has of a key. */
+function isDecisive({ kind }: Effect): boolean {
+  return kind === 'absent' || kind === 'value';
 }
 
 function familyIn(options: TransactionWriteOptions): string | undefined {

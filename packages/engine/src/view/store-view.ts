@@ -57,7 +57,7 @@ function positionsWithin(
 }
 
 /** What a read looks at: some keys, or an interval. */
-export type KeysRead = readonly Uint8Array[] | KeyInterval;
+export type KeysRead = Iterable<Uint8Array> | KeyInterval;
 
 /** Returns the positions of the shards that a read looks into. */
 export function positionsOf(view: Pick<StoreView, 'map'>, read: KeysRead): ReadonlySet<number> {
@@ -65,7 +65,10 @@ export function positionsOf(view: Pick<StoreView, 'map'>, read: KeysRead): Reado
   if ('start' in read) {
     const [first, last] = positionsWithin(view, read);
     for (let position = first; position <= last; position += 1) positions.add(position);
-  } else for (const key of read) positions.add(shardPosition(view.map, key));
+    return positions;
+  }
+  for (const key of read)
+    if (positions.add(shardPosition(view.map, key)).size === view.map.shards.length) break;
   return positions;
 }
 

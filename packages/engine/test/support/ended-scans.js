@@ -1,16 +1,9 @@
 /** Prints how many bytes are kept by each scan that was left after its first row, or its first chunk. Run with `--expose-gc`. */
 import { open } from '@clortho/engine';
+import { usedBytes } from './used-bytes.js';
 
 const SCANS = 200;
 const ROWS = 1000;
-
-function usedBytes() {
-  // The second waits until the buffers that the first found dead are freed.
-  globalThis.gc();
-  globalThis.gc();
-  const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
-}
 
 const store = await open('memory:', { compaction: 'manual' });
 await store.write(

@@ -1,17 +1,10 @@
 /** Prints how many bytes a scan of a store without a block cache holds at most, on its way by rows or in chunks. Run with `--expose-gc`. */
 import { open } from '@clortho/engine';
+import { usedBytes } from './used-bytes.js';
 
 const BATCHES = 64;
 const BATCH_ROWS = 1000;
 const LOOK_ROWS = 4000;
-
-function usedBytes() {
-  // The second waits until the buffers that the first found dead are freed.
-  globalThis.gc();
-  globalThis.gc();
-  const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
-}
 
 const options = { compaction: 'manual', tuning: { threads: 0 }, families: { default: { codec: 'none' } } };
 const writer = await open('memory:scanned', options);

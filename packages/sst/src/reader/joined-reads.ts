@@ -61,7 +61,8 @@ export class JoinedReads {
       return { first, end, bytes: await bytes };
     } catch (error) {
       if (end === first + 1 || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
-      // A file that is too short may be whole where it matters.
+      // A file that is too short may be whole where it matters; one that is gone is not.
+      if (isClorthoError(error.cause, 'CLORTHO_NOT_FOUND')) throw error;
       return { first: ordinal, end: ordinal + 1, bytes: await this.#read(ordinal, ordinal + 1) };
     }
   }

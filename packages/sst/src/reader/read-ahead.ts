@@ -83,7 +83,8 @@ export class ReadAhead {
     if (end === ordinal + 1) {
       const [block, last] = await Promise.all([
         this.#blocks.load(ordinal, signal),
-        needsNext ? this.#blocks.load(end, signal) : undefined,
+        // This one may have the version: whoever does come to the next asks again, and is told what is wrong with it.
+        needsNext ? this.#blocks.load(end, signal).catch(() => undefined) : undefined,
       ]);
       this.#hold(ordinal, needsNext ? end + 1 : end, EMPTY_BYTES);
       this.#last = last;

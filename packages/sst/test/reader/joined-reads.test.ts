@@ -67,3 +67,35 @@ it('a file that is too short fails only who wants what it lacks', async () => {
   expect(first).toEqual({ status: 'fulfilled', value: rows[0]?.value });
   expect(second).toMatchObject({ status: 'rejected', reason: expect.any(ClorthoError) });
 });
+
+it('a file that is gone is not asked for again, block by block', async () => {
+  const cause = new ClorthoError('CLORTHO_NOT_FOUND', 'no such object');
+  const whole = sourceOf(bytes);
+  let asked: number | undefined;
+  const read = async (offset: number, length: number): Promise<Uint8Array> => {
+    if (asked === undefined) return whole.read(offset, length);
+    asked += 1;
+    throw new ClorthoError('CLORTHO_CORRUPT', 'object is missing', { cause });
+  };
+  const cache = { cache: mapCache(), file: 0 };
+  const sst = await Sst.open({ read }, { size: bytes.length, cache, readAheadBytesMax: READ_BYTES_MAX });
+  asked = 0;
+  const outcomes = await Promise.allSettled(rows.slice(0, 3).map(({ key }) => sst.get(key)));
+  expect([asked, ...outcomes.map(({ status }) => status)]).toEqual([1, 'rejected', 'rejected', 'rejected']);
+});
+
+it('a version is found although the block behind its own, which begins with an older one, is damaged', async () => {
+  const value = new Uint8Array(400);
+  const versions = [
+    { key: encodeUtf8('a'), timestamp: 1, kind: PUT, value },
+    { key: encodeUtf8('b'), timestamp: 2, kind: PUT, value },
+    { key: encodeUtf8('b'), timestamp: 1, kind: PUT, value },
+  ] as const;
+  const damaged = encodeSst(versions, { blockBytes: 1024, codec: 'none' }).bytes;
+  const [, second] = Sst.openBytes(damaged).blockTable();
+  expect(second?.rows).toBe(1);
+  damaged.fill(1, second?.offset, (second?.offset as number) + 20);
+  const sst = await Sst.open(sourceOf(damaged), { size: damaged.length });
+  expect((await sst.get(encodeUtf8('b')))?.timestamp).toBe(2);
+  await expect(sst.get(encodeUtf8('b'), { asOf: 1 })).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
+});
