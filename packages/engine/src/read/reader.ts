@@ -110,6 +110,8 @@ export const NO_OPTIONS: ReadOptions = Object.freeze({});
 
 /** More keys of one `getMany` are looked up with pauses for the rest of the process. */
 const KEYS_AT_ONCE_MAX = 1000;
+/** Until so many keys in a row were known, what a lookup begins with is fetched beside what is known: three waits for memory become one. */
+const KNOWN_IN_A_ROW = 4;
 
 /** See the module. */
 export class Reader {
@@ -118,6 +120,8 @@ export class Reader {
   readonly #spare: Lookup[] = [];
   /** Of the key that is looked for. */
   readonly #hash: Hash64 = { low: 0, high: 0 };
+  /** How many more keys are to be known before the next one is expected to be. */
+  #doubt = 0;
   /** Makes a value of what a lookup found, and notes it. */
   readonly #valueOf: UseFound<OwnBytes> = (resolved, target, key) => {
     hashBytes(key, 0, key.length, this.#hash);
@@ -305,10 +309,14 @@ export class Reader {
     const hash = this.#hash;
     hashBytes(key, 0, key.length, hash);
     const { known, tables } = this.#context;
-    tables.index.prefetch(hash);
-    known.prefetch(hash);
+    if (this.#doubt > 0) {
+      this.#doubt -= 1;
+      tables.index.prefetch(hash);
+      known.prefetch(hash);
+    }
     const value = known.get(family, filesOf(state, family), asOf ?? state.head.upper, key, hash);
     if (value !== undefined) return value ?? undefined;
+    this.#doubt = KNOWN_IN_A_ROW;
     return this.#peek(this.#target(state, family, timeOf(state, family, asOf, now)), key, hash);
   }
 
