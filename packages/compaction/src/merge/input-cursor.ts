@@ -30,7 +30,14 @@ import { boundsWithin } from './open-inputs.ts';
 /** A file to be read: the keys in `range`. */
 export interface Input {
   readonly range: KeyRange;
-  open(signal: AbortSignal | undefined): Promise<Sst>;
+  open(signal: AbortSignal | undefined): Promise<OpenInput>;
+}
+
+/** A file that is being read. */
+export interface OpenInput {
+  readonly sst: Sst;
+  /** Tells that nobody looks at the file, or at any view of it, any more. Need not be called. */
+  readonly close?: () => void;
 }
 
 /** Shows the rows of several inputs, ascending and disjoint, as one sequence. */
@@ -108,7 +115,7 @@ export class InputCursor implements BlockCursor {
     if (this.#cursor !== undefined) return this.#settle(await this.#cursor.load(signal));
     const input = this.#inputs[this.#index];
     if (input === undefined) return END;
-    const sst = await input.open(signal);
+    const { sst } = await input.open(signal);
     this.#cursor = sst.cursor({
       readAheadBytes: this.#readAheadBytes,
       memory: this.#memory,

@@ -5,7 +5,7 @@ import type { CompactionFile } from '../strategy/compaction-file.ts';
 import { compareUppers, isAtOrBelow } from '../strategy/overlap.ts';
 import { compareFiles } from '../strategy/runs.ts';
 import { clipRangeDeletes, type KeyRange } from '../versions/clip-range-deletes.ts';
-import type { Input } from './input-cursor.ts';
+import type { Input, OpenInput } from './input-cursor.ts';
 import type { MergeIo, MergeJob } from './merge-job.ts';
 
 /** What a merge reads. */
@@ -47,12 +47,12 @@ export async function openInputs(
   const readAheadBytes = given ?? readAheadOf(disjoint.length);
   const rangeDeletes: RangeDelete[] = [];
   const inputOf = async ({ file, range }: Part): Promise<Input> => {
-    const open = (): Promise<Sst> => openFile(file, io, readAheadBytes, signal);
+    const open = (): Promise<OpenInput> => openFile(file, io, readAheadBytes, signal);
     if (file.rangeDeletes === 0) return { range, open };
-    const sst = await open();
+    const { sst } = await open();
     // One by one: there may be more than a call takes arguments.
     for (const one of clipRangeDeletes(sst.rangeDeletes, range)) rangeDeletes.push(one);
-    return { range, open: () => Promise.resolve(sst) };
+    return { range, open: () => Promise.resolve({ sst }) };
   };
   const chains = await Promise.all(disjoint.map((chain) => Promise.all(chain.map(inputOf))));
   return { chains, rangeDeletes, readAheadBytes };
@@ -78,13 +78,14 @@ async function openFile(
   io: MergeIo,
   readAheadBytes: number,
   signal: AbortSignal | undefined,
-): Promise<Sst> {
+): Promise<OpenInput> {
   const { id, bytes: size, tailBytes, run } = file;
   const source = io.open(file);
   // Every row is read, so the filter is of no use.
   const options = { timestamp: file.uniform ? run : undefined, name: id, ignoreFilter: true };
-  if (size > readAheadBytes) return Sst.open(source, { ...options, size, tailBytes }, signal);
-  return Sst.openBytes(await source.read(0, size, signal), options);
+  if (size > readAheadBytes) return { sst: await Sst.open(source, { ...options, size, tailBytes }, signal) };
+  const whole = await source.read(0, size, signal);
+  return { sst: Sst.openBytes(whole, options), close: () => source.done?.(whole) };
 }
 
 function intersect(left: KeyRange, right: KeyRange): KeyRange {

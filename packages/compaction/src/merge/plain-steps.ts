@@ -165,6 +165,7 @@ class Lane {
   readonly #inputs: readonly Input[];
   readonly #readAheadBytes: number;
   #index = 0;
+  #close: (() => void) | undefined;
 
   constructor(inputs: readonly Input[], readAheadBytes: number) {
     this.#inputs = inputs;
@@ -176,6 +177,8 @@ class Lane {
     if (step === ROW || step === BLOCKED) return step;
     if (step === END) {
       this.blocks = undefined;
+      this.#close?.();
+      this.#close = undefined;
       this.#index += 1;
     }
     return this.#index < this.#inputs.length ? BLOCKED : END;
@@ -184,7 +187,8 @@ class Lane {
   async load(signal: AbortSignal | undefined): Promise<void> {
     const input = this.#inputs[this.#index];
     if (this.blocks === undefined && input !== undefined) {
-      const sst = await input.open(signal);
+      const { sst, close } = await input.open(signal);
+      this.#close = close;
       this.blocks = sst.storedBlocks({
         readAheadBytes: this.#readAheadBytes,
         ...boundsWithin(sst, input.range),

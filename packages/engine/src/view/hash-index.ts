@@ -66,6 +66,7 @@ const ROWS_AT_ONCE = 64;
 const homes = new Int32Array(ROWS_AT_ONCE);
 const names = new Int32Array(ROWS_AT_ONCE);
 
+const NO_FILE = '';
 const NO_WORDS = new DataView(new ArrayBuffer(0));
 
 /** What is indexed of a file: its blocks with their handles, and how many slots they have. */
@@ -88,7 +89,7 @@ export class HashIndex {
   /** How many slots a window may begin at; 0 without a table. */
   #homes = 0;
   /** By handle. Not one object for each: that would be one more wait. */
-  #fileOf: (string | undefined)[] = [undefined];
+  #fileOf: string[] = [NO_FILE];
   #keysOf: Uint8Array[] = [EMPTY_BYTES];
   #valuesOf: DataView[] = [NO_WORDS];
   #found = 0;
@@ -156,7 +157,7 @@ export class HashIndex {
     this.#blocks -= indexed.handles.size;
     this.#rows -= indexed.rows;
     for (const handle of indexed.handles.values()) {
-      this.#fileOf[handle] = undefined;
+      this.#fileOf[handle] = NO_FILE;
       this.#keysOf[handle] = EMPTY_BYTES;
       this.#valuesOf[handle] = NO_WORDS;
     }
@@ -240,7 +241,7 @@ export class HashIndex {
     this.#slots = new Int32Array(0);
     this.#homes = 0;
     this.#files.clear();
-    this.#fileOf = [undefined];
+    this.#fileOf = [NO_FILE];
     this.#keysOf = [EMPTY_BYTES];
     this.#valuesOf = [NO_WORDS];
     this.#touched = 0;
@@ -297,7 +298,7 @@ export class HashIndex {
   /** Returns the first slot of a window that no block has; -1 if there is none. */
   #freeSlot(home: number): number {
     for (let at = home; at < home + WINDOW_SLOTS * SLOT_WORDS; at += SLOT_WORDS)
-      if (this.#fileOf[(this.#slots[at + 1] as number) >>> HANDLE_SHIFT] === undefined) return at;
+      if (this.#fileOf[(this.#slots[at + 1] as number) >>> HANDLE_SHIFT] === NO_FILE) return at;
     return -1;
   }
 }

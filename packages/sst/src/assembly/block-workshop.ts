@@ -71,7 +71,8 @@ export class BlockWorkshop {
   /** The block that was encoded last. */
   get block(): EncodedBlock {
     const { bytes, facts } = this;
-    const at = (fact: number): number => facts[fact] as number;
+    // Places and counts as integers: doubles would be boxed, and take the slow way into views.
+    const at = (fact: number): number => (facts[fact] as number) >>> 0;
     const keys = at(7);
     return {
       payload: bytes.subarray(at(0), at(0) + at(1)),
@@ -83,11 +84,11 @@ export class BlockWorkshop {
       rowBytes: at(6),
       firstKey: bytes.subarray(keys, keys + at(8)),
       lastKey: bytes.subarray(keys + at(9), keys + at(10)),
-      firstTimestamp: at(11),
-      minTimestamp: at(12),
-      maxTimestamp: at(13),
-      minEnd: at(14),
-      maxEnd: at(15),
+      firstTimestamp: facts[11] as number,
+      minTimestamp: facts[12] as number,
+      maxTimestamp: facts[13] as number,
+      minEnd: facts[14] as number,
+      maxEnd: facts[15] as number,
       hashes: new Uint32Array(bytes.buffer, at(16), 2 * at(17)),
     };
   }

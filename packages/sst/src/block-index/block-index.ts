@@ -81,7 +81,7 @@ export class BlockIndex {
     let weight = storedBytes + blocks * ENTRY_BYTES;
     for (let number = 0; number < table.partitions; number += 1) weight += integerAt(table.rawBytes, number);
     const first = checkedPartition(table, 0, decode(0), name);
-    return new BlockIndex(first, blocks, weight, table, decode, name);
+    return new BlockIndex(first, blocks, Math.trunc(weight), table, decode, name);
   }
 
   /**

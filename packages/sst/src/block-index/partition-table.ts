@@ -29,7 +29,7 @@ export interface PartitionTable {
   readonly firstTimestamps: Integers;
   readonly rawBytes: Integers;
   /** Ordinals of blocks. */
-  readonly blocks: Float64Array;
+  readonly blocks: Int32Array;
   /** Offsets in the file of the data blocks. */
   readonly data: Float64Array;
   /** Offsets in the file of the partitions themselves. */
@@ -85,16 +85,18 @@ export function decodePartitionTable(
   const data = decodeIntegers(section, partitions, 1, dataBytes);
   endSection(section);
   checkAllocation(section, (partitions + 1) * Float64Array.BYTES_PER_ELEMENT);
+  const ordinals = sums(blocks, partitions, 0);
+  if ((ordinals[partitions] as number) > BLOCKS_MAX) throw corruptSection(section, 'too many blocks');
   const table: PartitionTable = {
     partitions,
     firstKeys,
     firstTimestamps,
     rawBytes,
-    blocks: sums(blocks, partitions, 0),
+    // Out of doubles, V8 would box every ordinal, and compile all that reads an index once more.
+    blocks: new Int32Array(ordinals),
     data: sums(data, partitions, 0),
     offsets: sums(stored, partitions, dataBytes),
   };
-  if ((table.blocks[partitions] as number) > BLOCKS_MAX) throw corruptSection(section, 'too many blocks');
   if (table.data[partitions] !== dataBytes || table.offsets[partitions] !== end) {
     throw corruptSection(section, `partitions do not tile [${dataBytes}, ${end})`);
   }
