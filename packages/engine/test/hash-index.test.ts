@@ -188,6 +188,24 @@ describe('a store with a hash index', () => {
     await store.close();
   });
 
+  it('has it after a merge as it had before, and makes none that nobody had a use for', async () => {
+    const store = await open('memory:', { ...options, tableBytes: MIB });
+    const model = new Map<string, string>();
+    const rowsAfterMerge = async (): Promise<number> => {
+      await load(store, model, `merged ${model.get(keyOf(0))}`, 100);
+      await store.compact();
+      return (await store.stats()).hashIndex.rows;
+    };
+    await load(store, model, 'first');
+    await store.compact();
+    await store.warm();
+    expect(await rowsAfterMerge()).toBe(0);
+    await check(store, model);
+    expect(await rowsAfterMerge()).toBeGreaterThan(0.9 * ROWS);
+    await check(store, model);
+    await store.close();
+  });
+
   it('leaves rows that are read again and again to those that are known, and no others', async () => {
     const store = await open('memory:', options);
     const model = new Map<string, string>();

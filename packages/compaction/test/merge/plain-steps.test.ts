@@ -1,4 +1,4 @@
-import { compareBytes, concatBytes, keySuccessor } from '@clortho/base';
+import { compareBytes, concatBytes, freeMemory, keySuccessor } from '@clortho/base';
 import { DELETE, encodeSst, NEVER, PUT, type Row, Sst } from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -135,7 +135,10 @@ async function merged(given: Case, isPlain: boolean): Promise<MergeOutput[]> {
   const outputs: MergeOutput[] = [];
   const io: MergeIo = {
     open: ({ id }) => ({
-      read: async (offset, length) => (bytes.get(id) as Uint8Array).subarray(offset, offset + length),
+      read: async (offset, length) =>
+        new Uint8Array((bytes.get(id) as Uint8Array).subarray(offset, offset + length)),
+      // As in a worker: whoever looks at them afterwards finds nothing.
+      done: freeMemory,
     }),
     emit: async (output) => void outputs.push(output),
   };

@@ -12,14 +12,12 @@
 import type { Hash64 } from '@clortho/base';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, FoundRow, PUT, ROW, type Step } from '@clortho/sst';
+import { isWorthIndexing } from '../view/hash-index.ts';
 import type { Tables } from '../view/tables.ts';
 import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
 
 /** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
 const FOUND_IN_A_ROW = 8;
-
-/** Runs of fewer rows are merged before an index of them has paid. */
-const INDEXED_ROWS_MIN = 16_384;
 
 /** The key has a value, and the hash index shows it. */
 export const INDEXED = 3;
@@ -76,7 +74,7 @@ export class PlainLookup {
 
   #findIn(file: FileEntry, key: Uint8Array, hash: Hash64, isExpected: boolean): Outcome {
     const { index } = this.#tables;
-    const isIndexed = file.tier === 'current' || file.rows >= INDEXED_ROWS_MIN;
+    const isIndexed = isWorthIndexing(file);
     if (isIndexed && index.find(file.id, key, hash)) return INDEXED;
     const sst = this.#tables.get(file);
     if (sst === undefined) return BLOCKED;

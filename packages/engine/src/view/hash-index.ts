@@ -16,6 +16,7 @@
  */
 import { compareSlices, EMPTY_BYTES, fetched, freeMemory, type Hash64, hashBytes } from '@clortho/base';
 import type { BlockCache } from '@clortho/block-cache';
+import type { FileEntry } from '@clortho/manifest';
 import { type Block, PUT } from '@clortho/sst';
 
 /** What a hash index did, and what it holds. */
@@ -58,6 +59,7 @@ const SEARCHES_PER_BLOCK = 8;
 /** A table is not made before so many, and written over with so many words after each: the first touch of a page takes longer than a search. */
 const SEARCHES_PER_TABLE = 1024;
 const WORDS_PER_SEARCH = 1024;
+const RUN_ROWS_MIN = 16_384;
 /** Time is counted in hits: a row was found lately if that was in this tick or the one before. */
 const HITS_PER_TICK = 2 ** 16;
 
@@ -147,6 +149,17 @@ export class HashIndex {
       if (this.#hasRoomFor(block)) this.#add(file, block);
       else if (this.#searches >= SEARCHES_PER_TABLE) this.#renew(block);
     }
+  }
+
+  /** Indexes a block that is in the cache without waiting for searches, if there is room for it. */
+  offer(file: string, block: Block): void {
+    const isReady = this.#touched >= this.#slots.length && this.#hasRoomFor(block);
+    if (isReady && !this.#files.get(file)?.handles.has(block)) this.#add(file, block);
+  }
+
+  /** Returns how many rows of a file can be found. */
+  rowsOf(file: string): number {
+    return this.#files.get(file)?.rows ?? 0;
   }
 
   /** Lets go of the blocks of a file. */
@@ -301,6 +314,11 @@ export class HashIndex {
       if (this.#fileOf[(this.#slots[at + 1] as number) >>> HANDLE_SHIFT] === NO_FILE) return at;
     return -1;
   }
+}
+
+/** Tells whether a file stays long enough for an index of it to pay: small runs are merged before. */
+export function isWorthIndexing({ tier, rows }: Pick<FileEntry, 'tier' | 'rows'>): boolean {
+  return tier === 'current' || rows >= RUN_ROWS_MIN;
 }
 
 /** Tells whether a row, not the first, is a put, has another key than the one before, and fits a slot. */

@@ -8,6 +8,7 @@
  *
  * Invariants:
  * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
+ * - They are indexed, too, where most rows of the inputs were.
  * - The written bytes of wanted blocks are held from the upload until the blocks are there, {@link HELD_BYTES_MAX} of them at most.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
@@ -16,6 +17,7 @@ import type { FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
 import { Pace } from '../pace.ts';
 import { holdsKey } from '../read/file-bounds.ts';
+import { isWorthIndexing } from './hash-index.ts';
 import type { Tables } from './tables.ts';
 
 /** The most that one merge holds. */
@@ -24,7 +26,7 @@ const HELD_BYTES_MAX = 64 * 1024 * 1024;
 const SLICE_MS = 1;
 
 /** A file that goes into a merge. */
-type Input = Pick<FileEntry, 'id' | 'bytes' | 'lower' | 'upper'>;
+type Input = Pick<FileEntry, 'id' | 'bytes' | 'rows' | 'lower' | 'upper'>;
 
 /** An output whose blocks are wanted. */
 interface Heir {
@@ -41,6 +43,7 @@ export class Succession {
   readonly #clock: Clock;
   /** Those of which anything may be in the cache, the largest first: it has the most to say of a key. */
   readonly #inputs: readonly Input[];
+  readonly #wasIndexed: boolean;
   readonly #opened: FileEntry[] = [];
   #heirs: Heir[] = [];
   #heldBytes = 0;
@@ -53,6 +56,7 @@ export class Succession {
     this.#inputs = inputs
       .filter((input) => tables.isRead(input))
       .sort((left, right) => right.bytes - left.bytes);
+    this.#wasIndexed = inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.rowsOf(id) - rows, 0) > 0;
   }
 
   /**
@@ -86,6 +90,7 @@ export class Succession {
         // Another merge may have taken its place already.
         if (signal.aborted || this.#tables.get(file) !== sst) break;
         sst.warm(bytes, ordinal, ordinal + 1);
+        if (this.#wasIndexed && isWorthIndexing(file)) this.#tables.indexBlock(file, ordinal);
         if (pace.isDue()) await pace.pause();
       }
     }

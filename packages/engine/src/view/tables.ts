@@ -168,6 +168,13 @@ export class Tables {
     return { sst, release };
   }
 
+  /** Offers a block of a file to the index, if it is in the cache. */
+  indexBlock({ id }: FileEntry, ordinal: number): void {
+    const number = this.#numbers.get(id);
+    const block = number === undefined ? undefined : this.#blocks.get(number * BLOCKS_PER_FILE + ordinal);
+    if (block !== undefined) this.index.offer(id, block);
+  }
+
   /** Forgets files that no view will ask for again. */
   forget(files: readonly FileEntry[]): void {
     this.#context.files.forget(files);
