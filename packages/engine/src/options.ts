@@ -114,7 +114,7 @@ export interface OpenOptions {
   readonly compaction?: 'auto' | 'manual' | undefined;
   /** Called with what an operator should know of; what it throws is an error that nobody caught. `stats()` has the same facts. */
   readonly onEvent?: ((event: StoreEvent) => void) | undefined;
-  /** Gives up opening, and means nothing afterwards. A store whose creation had begun may be there all the same. */
+  /** Gives up opening, and means nothing afterwards. What was being created may be there all the same; requests under way may go on until they time out. */
   readonly signal?: AbortSignal | undefined;
   /** Tuning; the defaults are meant to be right. */
   readonly tuning?: Tuning | undefined;

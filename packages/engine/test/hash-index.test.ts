@@ -121,6 +121,38 @@ describe('a hash index', () => {
     expect(find(name, encodeUtf8(keyOf(7)))).toBeUndefined();
   });
 
+  it('goes on finding rows that nobody else keeps, and all of them where they are more than could be kept', () => {
+    const foundOf = (count: number): number => {
+      const { add, find } = newIndex(4 * MIB);
+      const rows = putsOf(5000, 'v'.repeat(100));
+      const name = add(rows, 32_768, 8000);
+      const pass = (): number =>
+        rows.slice(1, count).filter(({ key }) => find(name, key) !== undefined).length;
+      return (
+        Array.from({ length: 30 }, pass)
+          .slice(15)
+          .reduce((sum, found) => sum + found) /
+        (15 * count)
+      );
+    };
+    expect(foundOf(100)).toBeGreaterThan(0.6);
+    expect(foundOf(100)).toBeLessThan(0.7);
+    expect(foundOf(5000)).toBeGreaterThan(0.97);
+  });
+
+  it('is made less and less often where the cache takes it back before it has paid', () => {
+    const { cache, index, add } = newIndex(MIB);
+    const [few, many] = [putsOf(100, 'v'), putsOf(2000, 'v'.repeat(600))];
+    let tables = 0;
+    for (let round = 0; round < 20; round += 1) {
+      cache.clear();
+      add(few, 4096, 1500);
+      if (index.stats.bytes > 0) tables += 1;
+      add(many, 32_768, 150);
+    }
+    expect(tables).toBe(3);
+  });
+
   it('stays of use while files come and go, and grows with them', () => {
     const { cache, index, add, find } = newIndex(4 * MIB);
     const key = encodeUtf8(keyOf(7));
@@ -215,7 +247,7 @@ describe('a store with a hash index', () => {
     const { rowCache, hashIndex } = await store.stats();
     expect(rowCache.inserted).toBeLessThan(ROWS / 2);
     expect(hashIndex.hits).toBeGreaterThan(ROWS / 2);
-    for (let read = 0; read < 3; read += 1) await check(store, model);
+    for (let read = 0; read < 5; read += 1) await check(store, model);
     const before = (await store.stats()).rowCache.hits;
     await check(store, model);
     expect((await store.stats()).rowCache.hits - before).toBeGreaterThan(0.8 * ROWS);

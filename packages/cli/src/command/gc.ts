@@ -1,5 +1,5 @@
 /** `clortho gc`: objects that nothing references deleted. */
-import { systemClock, throwIfAborted } from '@clortho/base';
+import { systemClock } from '@clortho/base';
 import { Command, Option } from 'commander';
 import { parseCount } from '../input/count.ts';
 import { formatBytes, formatCount } from '../output/format.ts';
@@ -47,8 +47,7 @@ async function collect(context: CommandContext, command: Command, signal: AbortS
   };
   await withStore(context, options, async (store) => {
     const pass = async (): Promise<number> => {
-      throwIfAborted(signal);
-      const { objectsDeleted, bytesDeleted, objectsWaiting, sessions } = await store.gc();
+      const { objectsDeleted, bytesDeleted, objectsWaiting, sessions } = await store.gc({ signal });
       total.objectsDeleted += objectsDeleted;
       total.bytesDeleted += bytesDeleted;
       total.objectsWaiting = objectsWaiting;

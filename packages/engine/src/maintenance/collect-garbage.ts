@@ -99,14 +99,17 @@ export class GarbageCollector {
     const isKnown = this.#mark !== undefined && this.#mark <= idAtTime(Math.max(nowMs, aboveMs));
     const mark = isKnown ? this.#mark : undefined;
     const found = await this.#collect(mark, isAhead ? lowestFloor(heads) : undefined, signal);
-    this.#mark = idAtTime(isAhead ? aboveMs : sinceMs);
     const longAgo = idAtTime(Math.max(0, sinceMs - GRACE_MS));
-    if (mark !== undefined || found.oldestWaiting >= longAgo) return found.result;
-    const { result } = await this.#collect(longAgo, undefined, signal);
+    const isAll = mark !== undefined || found.oldestWaiting >= longAgo;
+    const more = isAll ? undefined : (await this.#collect(longAgo, undefined, signal)).result;
+    // Whoever gave up may try again at once: that is no second pass.
+    throwIfAborted(signal);
+    this.#mark = idAtTime(isAhead ? aboveMs : sinceMs);
+    if (more === undefined) return found.result;
     return {
-      ...result,
-      objectsDeleted: found.result.objectsDeleted + result.objectsDeleted,
-      bytesDeleted: found.result.bytesDeleted + result.bytesDeleted,
+      ...more,
+      objectsDeleted: found.result.objectsDeleted + more.objectsDeleted,
+      bytesDeleted: found.result.bytesDeleted + more.bytesDeleted,
     };
   }
 
@@ -127,6 +130,7 @@ export class GarbageCollector {
       const before = await this.#mapVersion();
       if (mark !== undefined) {
         await keeper.refresh();
+        throwIfAborted(signal);
         await changeShards(manifest, keeper, ({ head }) =>
           head.gcFloor < mark ? { gcFloor: mark } : undefined,
         );

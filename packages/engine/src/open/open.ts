@@ -27,7 +27,7 @@ import { openCacheOf } from './open-disk-cache.ts';
 /**
  * Opens the store at a URL, creating it if it is missing and `create` allows.
  *
- * A failed open creates and changes nothing.
+ * A failed open creates and changes nothing; one that is aborted may have created the store or its families.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if the URL or an option is malformed or contradicts what the store was
  *   created with; `CLORTHO_NOT_FOUND` if the store (or its bucket or table) is missing; `CLORTHO_UNSUPPORTED` if
@@ -156,6 +156,7 @@ async function openOn(
     await catalog.ensure(options.families ?? {});
   }
   // The last thing that is opened: it may take the place of another one, of other settings.
+  throwIfAborted(options.signal);
   const disk = await openCacheOf(options, clock, random);
   return new Store({
     backends,

@@ -54,14 +54,20 @@ const LOAD_MAX = 0.7;
 const SLOTS_MIN = 4096;
 const SLOTS_MAX = 2 ** 26;
 const SLOTS_PER_HANDLE = 8;
-/** To index a block takes about as long as so many searches. */
-const SEARCHES_PER_BLOCK = 8;
-/** A table is not made before so many, and written over with so many words after each: the first touch of a page takes longer than a search. */
-const SEARCHES_PER_TABLE = 1024;
+/** To index so many rows takes about as long as a search. */
+const ROWS_PER_SEARCH = 16;
+/** A table is not made before so many searches; four times as many after each that was taken back before it had paid. */
+const PATIENCE_MIN = 1024;
+const PATIENCE_MAX = 2 ** 24;
+/** A new table is written over with so many words after each search: the first touch of a page takes longer than one. */
 const WORDS_PER_SEARCH = 1024;
 const RUN_ROWS_MIN = 16_384;
-/** Time is counted in hits: a row was found lately if that was in this tick or the one before. */
-const HITS_PER_TICK = 2 ** 16;
+/**
+ * Time is counted in the bytes of rows that are found, as a row cache has them, and a tick is this part of the budget for blocks. A row was
+ * found lately if that was in this tick or the one before: a cache of an eighth would have kept it.
+ */
+const TICK_FRACTION = 1 / 32;
+const ROW_OVERHEAD_BYTES = 64;
 
 const ROWS_AT_ONCE = 64;
 /** Of the rows that are being added. */
@@ -83,6 +89,7 @@ export class HashIndex {
   valueStart = 0;
   valueEnd = 0;
   readonly #cache: BlockCache<Block>;
+  readonly #tickBytes: number;
   readonly #hash: Hash64 = { low: 0, high: 0 };
   readonly #files = new Map<string, IndexedFile>();
   #slots = new Int32Array(0);
@@ -98,12 +105,18 @@ export class HashIndex {
   #blocks = 0;
   #rows = 0;
   #hits = 0;
+  #foundBytes = 0;
   /** Since the table was made, or went. */
   #searches = 0;
+  #hitsBefore = 0;
+  #patience = PATIENCE_MIN;
+  /** How many rows the searches since the last block have paid for. */
+  #credit = 0;
 
   /** Indexes nothing yet, and takes no memory. */
   constructor(cache: BlockCache<Block>) {
     this.#cache = cache;
+    this.#tickBytes = Math.max(1, cache.stats().bytesMax * TICK_FRACTION);
   }
 
   /** The counters as of this call. */
@@ -145,10 +158,13 @@ export class HashIndex {
     if (this.#touched < this.#slots.length) {
       this.#slots.fill(0, this.#touched, this.#touched + WORDS_PER_SEARCH);
       this.#touched += WORDS_PER_SEARCH;
-    } else if (this.#searches % SEARCHES_PER_BLOCK === 0 && !this.#files.get(file)?.handles.has(block)) {
-      if (this.#hasRoomFor(block)) this.#add(file, block);
-      else if (this.#searches >= SEARCHES_PER_TABLE) this.#renew(block);
+      return;
     }
+    this.#credit += ROWS_PER_SEARCH;
+    if (this.#credit < block.rows) return;
+    this.#credit = 0;
+    if (this.#hasRoomFor(block)) this.offer(file, block);
+    else if (this.#searches >= this.#patience) this.#renew(block);
   }
 
   /** Indexes a block that is in the cache without waiting for searches, if there is room for it. */
@@ -181,7 +197,7 @@ export class HashIndex {
   }
 
   #now(): number {
-    return (this.#hits / HITS_PER_TICK) & WHEN;
+    return (this.#foundBytes / this.#tickBytes) & WHEN;
   }
 
   /** Shows the row of a slot, and tells whether it has the key. */
@@ -206,14 +222,17 @@ export class HashIndex {
     return true;
   }
 
-  /** Counts that the row of a slot was found, unless it was twice already, lately. */
+  /** Counts that the row of a slot was found, unless it was twice already, lately: then it begins anew. */
   #count(at: number): boolean {
     const word = this.#slots[at] as number;
     const now = this.#now();
     const isAgain = ((now - word) & WHEN) <= 1;
-    if (isAgain && (word & TWICE) !== 0) return false;
-    this.#slots[at] = (word & ~(TWICE | WHEN)) | (isAgain ? TWICE : 0) | now;
+    const isLeft = isAgain && (word & TWICE) !== 0;
+    const state = isLeft ? longBefore(now) : now | (isAgain ? TWICE : 0);
+    this.#slots[at] = (word & ~(TWICE | WHEN)) | state;
+    if (isLeft) return false;
     this.#hits += 1;
+    this.#foundBytes += this.valueEnd - this.valueStart + ROW_OVERHEAD_BYTES;
     return true;
   }
 
@@ -238,7 +257,9 @@ export class HashIndex {
     const count = Math.floor(Math.min(wanted, SLOTS_MAX, (bytesMax - bytes) / 2 / SLOT_BYTES));
     const isBetter = count >= SLOTS_MIN && (count >= 1.5 * this.#homes || this.#isSpent());
     const slots = count + WINDOW_SLOTS - 1;
+    const patience = this.#patience;
     if (!isBetter || !this.#cache.lend(slots * SLOT_BYTES, () => this.#clear())) return;
+    this.#patience = patience; // It was not the cache that took the last one back.
     this.#slots = new Int32Array(slots * SLOT_WORDS);
     this.#homes = count;
     this.#searches = 0;
@@ -250,6 +271,9 @@ export class HashIndex {
   }
 
   #clear(): void {
+    const hasPaid = this.#hits - this.#hitsBefore > this.#rows;
+    this.#patience = hasPaid ? PATIENCE_MIN : Math.min(PATIENCE_MAX, 4 * this.#patience);
+    this.#hitsBefore = this.#hits;
     freeMemory(new Uint8Array(this.#slots.buffer));
     this.#slots = new Int32Array(0);
     this.#homes = 0;
@@ -273,7 +297,7 @@ export class HashIndex {
     indexed.handles.set(block, handle);
     this.#blocks += 1;
     // The first row is left out: its key may have a newer one in the block before.
-    for (let from = 1; from < block.rows; from += ROWS_AT_ONCE) {
+    for (let from = 1; from < block.rows && block.valueStartAt(from) <= START_MAX; from += ROWS_AT_ONCE) {
       const rows = this.#addRows(handle, block, from, Math.min(from + ROWS_AT_ONCE, block.rows));
       indexed.rows += rows;
       this.#rows += rows;
@@ -294,7 +318,7 @@ export class HashIndex {
     let sum = 0;
     for (let index = 0; index < to - from; index += 1) sum ^= slots[(homes[index] as number) + 1] as number;
     fetched[0] = sum;
-    const longAgo = (this.#now() - 2) & WHEN;
+    const longAgo = longBefore(this.#now());
     let added = 0;
     for (let row = from; row < to; row += 1) {
       const at = isIndexable(block, row) ? this.#freeSlot(homes[row - from] as number) : -1;
@@ -335,6 +359,10 @@ function isIndexable(block: Block, row: number): boolean {
     block.kindAt(row) === PUT &&
     compareSlices(keyBytes, block.keyStartAt(row - 1), keyStart, keyBytes, keyStart, keyEnd) !== 0
   );
+}
+
+function longBefore(tick: number): number {
+  return (tick - 2) & WHEN;
 }
 
 /** Returns the tag of a key and its length, as one number. */

@@ -3,6 +3,7 @@
  *
  * Invariants:
  * - A load shared through the cache is not cancelled by the signal of one of its waiters.
+ * - A block that is cached is not replaced by a second copy: others may hold the first for as long as the cache has it.
  * - A cached block does not keep alive more memory than it weighs.
  */
 import { abortedError, copyBytes, shared, throwIfAborted } from '@clortho/base';
@@ -153,6 +154,7 @@ export class BlockReader {
       }
       const bytes = await this.read(at, stop, signal);
       for (; at < stop; at += 1) {
+        if (this.isCached(at)) continue;
         const block = this.decode(at, bytes, offset);
         if (!claim(block.weight)) return loaded;
         this.#cache?.set(this.#firstCacheKey + at, block);
@@ -162,8 +164,10 @@ export class BlockReader {
     return loaded;
   }
 
-  /** Decodes a block out of `bytes`, which begin at `bytesOffset` of the file, and offers it to the cache. */
+  /** Decodes a block out of `bytes`, which begin at `bytesOffset` of the file, and offers it to the cache, unless that has it. */
   keep(ordinal: number, bytes: Uint8Array, bytesOffset: number): Block {
+    const cached = this.isCached(ordinal) ? this.#cache?.get(this.#firstCacheKey + ordinal) : undefined;
+    if (cached !== undefined) return cached;
     const block = this.decode(ordinal, bytes, bytesOffset);
     this.#cache?.set(this.#firstCacheKey + ordinal, block);
     return block;

@@ -99,3 +99,11 @@ it('a version is found although the block behind its own, which begins with an o
   expect((await sst.get(encodeUtf8('b')))?.timestamp).toBe(2);
   await expect(sst.get(encodeUtf8('b'), { asOf: 1 })).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
 });
+
+it('a block that came to the cache meanwhile stays the one that is there', async () => {
+  const { sst, valueOf, blocks } = await newScene();
+  await valueOf(1);
+  const [first] = blocks.values();
+  sst.warm(bytes);
+  expect([...blocks.values()]).toContain(first);
+});
