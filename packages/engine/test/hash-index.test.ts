@@ -45,8 +45,12 @@ function newIndex(bytesMax: number) {
   };
   const find = (file: string, key: Uint8Array, hash = hashOf(key)): Uint8Array | undefined => {
     if (!index.find(file, key, hash)) return undefined;
-    const { buffer, byteOffset } = index.valueWords;
-    return new Uint8Array(buffer, byteOffset + index.valueStart, index.valueEnd - index.valueStart);
+    const { buffer, byteOffset } = index.places.valueWords;
+    return new Uint8Array(
+      buffer,
+      byteOffset + index.places.valueStart,
+      index.places.valueEnd - index.places.valueStart,
+    );
   };
   return { cache, index, add, find };
 }
@@ -161,7 +165,7 @@ describe('a hash index', () => {
       if (round > 0) expect(find(`file${round - 1}`, key)).toBeUndefined();
       expect(index.stats.rows).toBeGreaterThan(round < 38 ? 400 : 6000);
       expect(index.stats.bytes + cache.stats().bytes).toBeLessThanOrEqual(4 * MIB);
-      index.forget(name);
+      index.places.forget(name);
       cache.clear();
       expect(index.stats.rows).toBe(0);
     }

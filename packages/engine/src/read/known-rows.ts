@@ -166,7 +166,7 @@ export class KnownRows {
       if (kinds[row] !== PUT || end - start > VALUE_BYTES_MAX) this.#rows.remove(number, key, low, high);
       else this.#rows.put(number, key, low, high, timestamp, timestamp, chain, value, start, end);
     }
-    if (commits.toldFrom === NEVER) commits.toldFrom = timestamp;
+    if (commits.toldFrom === NEVER) commits.toldFrom = timestamp - 1;
     commits.last = Math.max(commits.last, timestamp);
   }
 

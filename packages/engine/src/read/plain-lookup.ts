@@ -11,7 +11,7 @@
  */
 import type { Hash64 } from '@clortho/base';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
-import { BLOCKED, END, FoundRow, PUT, ROW, type Step } from '@clortho/sst';
+import { BLOCKED, END, FoundRow, NEVER, PUT, ROW, type Step } from '@clortho/sst';
 import { isWorthIndexing } from '../view/hash-index.ts';
 import type { Tables } from '../view/tables.ts';
 import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
@@ -31,6 +31,10 @@ export class PlainLookup {
   readonly #tables: Tables;
   /** How many more keys are to be found in current before the next one is expected there. */
   #doubt = FOUND_IN_A_ROW;
+  readonly #oldestByRuns = new WeakMap<readonly FileEntry[], number>();
+  /** The runs that were looked at last. */
+  #delta: readonly FileEntry[] = [];
+  #oldest: number = NEVER;
 
   /** Looks into the files that are open in `tables`. */
   constructor(tables: Tables) {
@@ -42,9 +46,23 @@ export class PlainLookup {
    * above `writtenUpTo` nobody has written it.
    */
   find({ delta, current }: FamilyFiles, key: Uint8Array, hash: Hash64, writtenUpTo: number): Outcome {
-    let step = this.#findInDelta(delta, key, hash, writtenUpTo);
+    let step = writtenUpTo < this.#oldestOf(delta) ? END : this.#findInDelta(delta, key, hash, writtenUpTo);
     if (step === END) step = this.#findInCurrent(current, key, hash);
     return step === ROW && this.found.kind !== PUT ? END : step;
+  }
+
+  /** Returns a timestamp below which no run has anything to say of a key. Range deletes are not among what is known to have been written. */
+  #oldestOf(delta: readonly FileEntry[]): number {
+    if (delta === this.#delta) return this.#oldest;
+    let oldest = this.#oldestByRuns.get(delta);
+    if (oldest === undefined) {
+      oldest = NEVER;
+      for (const file of delta) oldest = Math.min(oldest, file.rangeDeletes > 0 ? 0 : file.minTimestamp);
+      this.#oldestByRuns.set(delta, oldest);
+    }
+    this.#delta = delta;
+    this.#oldest = oldest;
+    return oldest;
   }
 
   #findInDelta(delta: readonly FileEntry[], key: Uint8Array, hash: Hash64, writtenUpTo: number): Outcome {

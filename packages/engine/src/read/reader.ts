@@ -311,7 +311,7 @@ export class Reader {
     const { known, tables } = this.#context;
     if (this.#doubt > 0) {
       this.#doubt -= 1;
-      tables.index.prefetch(hash);
+      tables.index.places.prefetch(hash.low | 0);
       known.prefetch(hash);
     }
     const value = known.get(family, filesOf(state, family), asOf ?? state.head.upper, key, hash);
@@ -334,8 +334,8 @@ export class Reader {
     const { found } = this.#plain;
     try {
       const step = this.#plain.find(target.files, key, hash, writtenUpTo);
-      const { index } = target.tables;
-      if (step === INDEXED) return valueOfWords(index.valueWords, index.valueStart, index.valueEnd);
+      const { places } = target.tables.index;
+      if (step === INDEXED) return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
       if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
       this.#context.known.note(target, key, hash, found);
       return valueOfWords(found.valueWords, found.valueStart, found.valueEnd);

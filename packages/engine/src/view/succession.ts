@@ -56,7 +56,8 @@ export class Succession {
     this.#inputs = inputs
       .filter((input) => tables.isRead(input))
       .sort((left, right) => right.bytes - left.bytes);
-    this.#wasIndexed = inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.rowsOf(id) - rows, 0) > 0;
+    this.#wasIndexed =
+      inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.places.rowsOf(id) - rows, 0) > 0;
   }
 
   /**

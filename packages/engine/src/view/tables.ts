@@ -184,7 +184,7 @@ export class Tables {
       this.#numbers.delete(id);
       this.#resident(number)?.forget();
       this.#open.delete(number);
-      this.index.forget(id);
+      this.index.places.forget(id);
       this.#blocks.deleteRange(number * BLOCKS_PER_FILE, number * BLOCKS_PER_FILE + blocks);
     }
   }
