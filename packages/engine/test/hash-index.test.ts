@@ -113,6 +113,18 @@ describe('a hash index', () => {
     expect(text(find(name, key))).toBe('v');
   });
 
+  it('does not take the beginning of a key that is too long for it for a key', () => {
+    const { add, find } = newIndex(MIB);
+    const rows = putsOf(100, 'v').map((row, number) => ({
+      ...row,
+      key: encodeUtf8(keyOf(number).padEnd(263, 'x')),
+    }));
+    const name = add(rows);
+    // Its length would reach into its tag.
+    const { low, high } = hashOf((rows[7] as Row).key);
+    expect(find(name, encodeUtf8(keyOf(7)), { low, high: high | (1 << 17) })).toBeUndefined();
+  });
+
   it('goes before any block does, and holds none that the cache does not take', () => {
     const { cache, index, add, find } = newIndex(MIB / 2);
     const name = add(putsOf(100, 'v'));
@@ -237,7 +249,7 @@ describe('a store with a hash index', () => {
     await store.warm();
     expect(await rowsAfterMerge()).toBe(0);
     await check(store, model);
-    expect(await rowsAfterMerge()).toBeGreaterThan(0.9 * ROWS);
+    expect(Math.abs((await rowsAfterMerge()) / ROWS - 0.95)).toBeLessThan(0.05);
     await check(store, model);
     await store.close();
   });

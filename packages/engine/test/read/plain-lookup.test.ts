@@ -48,7 +48,7 @@ function runArbitrary(kinds: readonly RowKind[], hasRanges: boolean): fc.Arbitra
 }
 
 /** Returns what the lookup says of every key: the age of the run with its value, `none` or `undecided`. The last run is current. */
-function lookUp(runs: readonly Run[]): (number | string)[] {
+function lookUp(runs: readonly Run[], writtenUpTo = NEVER): (number | string)[] {
   const ssts = new Map<string, Sst>();
   const entries = runs.map(({ kinds, cut, shownFrom, rangeAt }, age) => {
     const run = 100 - 2 * age;
@@ -80,7 +80,7 @@ function lookUp(runs: readonly Run[]): (number | string)[] {
   return Array.from({ length: KEYS }, (_, number) => {
     const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
     hashBytes(key, 0, key.length, hash);
-    const step = lookup.find(files, key, hash, NEVER);
+    const step = lookup.find(files, key, hash, writtenUpTo);
     if (step === BLOCKED) return 'undecided';
     return step === END ? 'none' : lookup.found.valueWords.getUint8(lookup.found.valueStart);
   });
@@ -117,6 +117,13 @@ it('is right or undecided among operands and range deletes', () => {
         expect([expected(runs, number), 'undecided']).toContain(answer);
     }),
   );
+});
+
+it('passes over runs that came after the last write of a key, but not over their range deletes', () => {
+  const run: Run = { kinds: [PUT, PUT], cut: 0, shownFrom: 0, rangeAt: undefined };
+  expect(lookUp([run, run], 98).slice(0, 2)).toEqual([1, 1]);
+  expect(lookUp([run, run], 99).slice(0, 2)).toEqual([0, 0]);
+  expect(lookUp([{ ...run, rangeAt: 1 }, run], 98).slice(0, 2)).toEqual([1, 'undecided']);
 });
 
 it('loads no block for a key that the filter rules out, however many were found before it', async () => {
