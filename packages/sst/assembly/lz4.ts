@@ -5,7 +5,7 @@
  *     token      literal length (high 4 bits) | match length - 4 (low 4 bits), 15 = more bytes follow
  *
  * The block format is Yann Collet's (lz4 block format description): the last five bytes are literals, and no match starts
- * within the last twelve. Written in AssemblyScript; `pnpm wasm` compiles it to `src/codec/lz4-module.ts`.
+ * within the last twelve. Written in AssemblyScript; `pnpm wasm` compiles it to `src/assembly/module.ts`.
  *
  * Invariants:
  * - The compressed bytes depend on the input alone.
@@ -22,6 +22,13 @@ const MATCH_START_LIMIT: usize = 12;
 const OFFSET_MAX: usize = 65535;
 /** After 2^5 misses in a row the step grows: bytes that do not compress are passed quickly. */
 const SKIP_BITS: usize = 5;
+/**
+ * Records of one layout have their noise (an id, a hash, measurements) in the same place. Once so many literals in a row were about as long
+ * as each other, the search leaps over the next ones, but for one of as many again: the records may have changed.
+ */
+const ALIKE_COUNT: usize = 8;
+const ALIKE_BYTES: usize = 2;
+const LEAP_BYTES_MIN: usize = 12;
 const FAILED: usize = 0xffffffff;
 
 /** Compresses `length` bytes at `from` to `to`, where `length + length / 255 + 16` are free. Returns how many it wrote. */
@@ -41,6 +48,8 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
     let next = from + 1;
     let word = load<u64>(next);
     let slot = slotOf<Place>(word);
+    let usual: usize = 0;
+    let alike: usize = 0;
     while (true) {
       let at: usize;
       let other: usize;
@@ -76,9 +85,16 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
       store<u8>(token, <u8>((min<usize>(literals, 15) << 4) | min<usize>(extra, 15)));
       anchor = at;
       if (at > startMax) break;
-      // One place inside the match is remembered as well: cheap, and repeats of it are found.
-      store<Place>(slotOf<Place>(load<u64>(at - 2)), <Place>(at - 2 - from));
+      // One place inside the match is remembered as well, and repeats of it are found; but in a run its beginning is the better one.
+      const inside = load<u64>(at - 2);
+      if (<u32>inside != load<u32>(other)) store<Place>(slotOf<Place>(inside), <Place>(at - 2 - from));
       next = at;
+      if (literals < LEAP_BYTES_MIN) usual = 0;
+      else {
+        alike = literals + ALIKE_BYTES - usual <= 2 * ALIKE_BYTES ? alike + 1 : 0;
+        usual = alike > 0 ? min(usual, literals) : literals;
+        if (alike > ALIKE_COUNT && alike % ALIKE_COUNT != 0) next = min(at + usual, startMax);
+      }
       word = load<u64>(next);
       slot = slotOf<Place>(word);
     }

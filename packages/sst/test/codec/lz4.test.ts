@@ -3,7 +3,7 @@ import { compressSync, uncompressSync } from 'lz4-napi';
 import { describe, expect, it } from 'vitest';
 import { lz4, lz4Assembly, lz4Portable } from '../../src/codec/lz4.ts';
 
-/** Bytes with repeats near and far, long runs, and noise. */
+/** Bytes with repeats near and far, long runs, records of one layout, and noise. */
 const bytesArbitrary = fc
   .array(
     fc.oneof(
@@ -11,6 +11,9 @@ const bytesArbitrary = fc
       fc
         .tuple(fc.nat(255), fc.integer({ min: 1, max: 700 }))
         .map(([byte, length]) => new Uint8Array(length).fill(byte)),
+      fc
+        .tuple(fc.integer({ min: 8, max: 90 }), fc.nat(40), fc.nat())
+        .map(([noiseBytes, count, seed]) => records(count, noiseBytes, seed)),
       fc.constant(new TextEncoder().encode('the same phrase again and again, ')),
       fc.constant(Uint8Array.from({ length: 3000 }, (_, index) => (index * index * 31) >> 3)),
     ),
@@ -116,7 +119,41 @@ describe.each([
   });
 });
 
-function noise(length: number): Uint8Array {
-  let state = 1;
+describe('records of one layout', () => {
+  const storedBytes = (...parts: Uint8Array[]): number => lz4.compress(Buffer.concat(parts)).length;
+
+  it('take their noise and five bytes each', () => {
+    expect(storedBytes(records(300, 50, 1))).toBeLessThan(300 * 55.2);
+  });
+
+  it('may end anywhere, also where the search would leap beyond the end', () => {
+    const all = records(30, 2000, 1);
+    for (let length = all.length - 4100; length <= all.length; length += 7) {
+      const raw = all.subarray(0, length);
+      expect(same(uncompressedByOthers(lz4.compress(raw), length), raw)).toBe(true);
+    }
+  });
+
+  it('are searched again when their noise begins to repeat', () => {
+    const again = Array.from({ length: 200 }, () => records(1, 50, 2));
+    expect(storedBytes(records(100, 50, 1), ...again)).toBeLessThan(110 * 55.2);
+  });
+
+  it('are searched again when a part of it does', () => {
+    const changed = records(200, 50, 2);
+    for (let start = 0; start < changed.length; start += 100) changed.set(noise(30, 3), start + 10);
+    expect(storedBytes(records(100, 50, 1), changed)).toBeLessThan(120 * 55.2 + 180 * 32);
+  });
+});
+
+/** Returns records of noise and 50 zeros. */
+function records(count: number, noiseBytes: number, seed: number): Uint8Array {
+  const bytes = noise(count * (noiseBytes + 50), seed);
+  for (let end = bytes.length; end > 0; end -= noiseBytes + 50) bytes.fill(0, end - 50, end);
+  return bytes;
+}
+
+function noise(length: number, seed = 1): Uint8Array {
+  let state = seed;
   return Uint8Array.from({ length }, () => (state = (Math.imul(state, 1103515245) + 12345) | 0) >>> 24);
 }
