@@ -2,7 +2,7 @@
  * A pool of threads that execute merges beside the caller's.
  *
  * A job whose operator, filter or collectors are functions cannot leave its thread, and a small one need not: they run here, in
- * slices. A worker that dies, of a user's function or for want of memory, fails its merges and is replaced by the next. Where no thread
+ * slices. So does one of a few megabytes while no thread is ready: writers may be waiting for it. A worker that dies, of a user's function or for want of memory, fails its merges and is replaced by the next. Where no thread
  * comes up at all, as in a bundle, everything runs here: the process is warned once.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
@@ -37,10 +37,18 @@ export interface CompactionPool {
   close(): Promise<void>;
 }
 
+/** Of the inputs of a merge. */
+interface Size {
+  readonly bytes: number;
+  readonly rows: number;
+}
+
 const HEAP_MIB = 512;
 /** A merge of no more than this takes less time than the way to another thread and back. */
-const SMALL_BYTES = 16 * 1024;
-const SMALL_ROWS = 256;
+const SMALL: Size = { bytes: 16 * 1024, rows: 256 };
+/** And one of no more than this is done before a thread has started, in slices of so many milliseconds. */
+const SOONER_THAN_A_THREAD: Size = { bytes: 4 * 1024 * 1024, rows: 65_536 };
+const SLICE_MS = 2;
 /** How long it takes until threads are tried again where none came up. */
 const NO_THREADS_MS = 60_000;
 
@@ -66,22 +74,32 @@ export function compactionPool({
     current = undefined;
   };
   let withoutUntil = 0;
-  const run = async (job: MergeJob, io: MergeIo, options: MergeRunOptions): Promise<MergeResult> => {
-    const isHere = threads === 0 || systemClock.monotonic() < withoutUntil;
-    if (isHere || !isPlainData(job) || isSmall(job)) return executeMerge(job, io, options);
-    throwIfAborted(options.signal);
+  /** Returns what `use` makes of the threads; `undefined` if none comes up. */
+  const withThreads = async <T>(use: (threads: MergeThreads) => Promise<T>): Promise<T | undefined> => {
     starting ??= start().catch((error: unknown) => {
       starting = undefined;
       throw error;
     });
     try {
-      return await runInWorker(await starting, job, io, options);
+      return await use(await starting);
     } catch (error) {
       if (!(error instanceof NoThreads)) throw error;
       withoutUntil = systemClock.monotonic() + NO_THREADS_MS;
       warnOnce(error);
-      return executeMerge(job, io, options);
+      return undefined;
     }
+  };
+  const run = async (job: MergeJob, io: MergeIo, options: MergeRunOptions): Promise<MergeResult> => {
+    const isHere = threads === 0 || systemClock.monotonic() < withoutUntil;
+    if (isHere || !isPlainData(job) || isWithin(job, SMALL)) return executeMerge(job, io, options);
+    throwIfAborted(options.signal);
+    if (current?.isReady !== true && isWithin(job, SOONER_THAN_A_THREAD)) {
+      // A thread that dies before it has a merge is replaced for the next one.
+      withThreads((started) => started.summon()).catch(() => undefined);
+      return executeMerge(job, io, { ...options, sliceMs: SLICE_MS });
+    }
+    const result = await withThreads((started) => runInWorker(started, job, io, options));
+    return result ?? executeMerge(job, io, options);
   };
   return {
     run(job, io, options = {}) {
@@ -94,7 +112,7 @@ export function compactionPool({
     async close() {
       isClosed = true;
       await Promise.allSettled(running);
-      await (await starting)?.end();
+      await (await starting?.catch(() => undefined))?.end(); // Nothing is left of what did not start.
     },
   };
 }
@@ -105,19 +123,14 @@ function isPlainData(job: MergeJob): boolean {
   return !isOperator && !isFilter && !(job.collectors ?? []).some((collector) => 'create' in collector);
 }
 
-/** Tells whether a merge is soon done, whatever its rows are: other codecs than LZ4 make far more of a few bytes. */
-function isSmall({
-  plan,
-  operator,
-  filter,
-  collectors = [],
-  writer: { codec = 'lz4' } = {},
-}: MergeJob): boolean {
+/** Tells whether a merge is no more work than a size says, whatever its rows are: other codecs than LZ4 make far more of a few bytes. */
+function isWithin({ plan, operator, filter, collectors = [], writer }: MergeJob, most: Size): boolean {
+  const { codec = 'lz4' } = writer ?? {};
   // A user's functions stay where they hold up nobody.
   if (operator !== undefined || filter !== undefined || collectors.length > 0) return false;
   if (codec !== 'lz4' && codec !== 'none') return false;
   const bytes = plan.inputs.reduce((sum, file) => sum + file.bytes, 0);
-  return bytes <= SMALL_BYTES && plan.inputs.reduce((sum, { rows }) => sum + rows, 0) <= SMALL_ROWS;
+  return bytes <= most.bytes && plan.inputs.reduce((sum, { rows }) => sum + rows, 0) <= most.rows;
 }
 
 async function runInWorker(

@@ -56,11 +56,11 @@ class Waiting implements TaskQueue {
 
 /** See the module. */
 export class MergeThreads {
-  readonly #pool: Piscina<WorkerTask, WorkerOutcome>;
+  readonly #pool: Piscina<WorkerTask | undefined, WorkerOutcome>;
   readonly #waiting: Waiting;
   readonly #onDeath: () => void;
-  /** Whether a thread has ever come up. */
-  #isUp = false;
+  /** The threads that have come up, but for those that had ended when another one did. */
+  #up: readonly { readonly destroyed: boolean }[] = [];
   /** Why the first one did not. */
   #failure: unknown;
 
@@ -79,7 +79,7 @@ export class MergeThreads {
       throw new NoThreads(error);
     });
     const waiting = new Waiting();
-    const pool = new Pool<WorkerTask, WorkerOutcome>({
+    const pool = new Pool<WorkerTask | undefined, WorkerOutcome>({
       taskQueue: waiting,
       filename,
       name: 'mergeInWorker',
@@ -96,19 +96,28 @@ export class MergeThreads {
     return new MergeThreads(pool, waiting, onDeath);
   }
 
-  private constructor(pool: Piscina<WorkerTask, WorkerOutcome>, waiting: Waiting, onDeath: () => void) {
+  private constructor(
+    pool: Piscina<WorkerTask | undefined, WorkerOutcome>,
+    waiting: Waiting,
+    onDeath: () => void,
+  ) {
     this.#pool = pool;
     this.#waiting = waiting;
     this.#onDeath = onDeath;
     // Said of a thread that is ready for merges.
-    pool.on('workerCreate', () => {
-      this.#isUp = true;
+    pool.on('workerCreate', (thread) => {
+      this.#up = [...this.#up.filter(({ destroyed }) => !destroyed), thread];
     });
     // Without a listener, it would end the process.
     pool.on('error', (error) => {
       this.#failure ??= error;
       onDeath();
     });
+  }
+
+  /** Tells whether a thread is there that merges need not wait for. */
+  get isReady(): boolean {
+    return this.#up.some(({ destroyed }) => !destroyed);
   }
 
   /** Tells whether the last thread died while merges wait: none is started for them. */
@@ -121,10 +130,19 @@ export class MergeThreads {
    *
    * @throws {NoThreads} if none has ever come up.
    */
-  async run(task: WorkerTask): Promise<WorkerOutcome> {
+  run(task: WorkerTask): Promise<WorkerOutcome> {
+    return this.#send(task);
+  }
+
+  /** Starts a thread, unless one is there or on its way. Rejects as {@link run} does. */
+  async summon(): Promise<void> {
+    if (this.#pool.threads.length === 0) await this.#send(undefined);
+  }
+
+  async #send(task: WorkerTask | undefined): Promise<WorkerOutcome> {
     let outcome: Promise<WorkerOutcome>;
     try {
-      outcome = this.#pool.run(task, { transferList: [task.port] });
+      outcome = this.#pool.run(task, { transferList: task === undefined ? [] : [task.port] });
     } catch (error) {
       // No thread could be made. Piscina leaves the task where nobody would hear what becomes of it.
       this.#waiting.takeBack();
@@ -139,7 +157,7 @@ export class MergeThreads {
   }
 
   #reasonOf(error: unknown): unknown {
-    return this.#isUp || this.#failure === undefined ? error : new NoThreads(this.#failure);
+    return this.#up.length > 0 || this.#failure === undefined ? error : new NoThreads(this.#failure);
   }
 
   /** Ends the threads; what waits is rejected. */

@@ -30,8 +30,10 @@ const smallSpare = new SparePieces();
 const largeSpare = new SparePieces();
 let largeMerges = 0;
 
-/** Executes a merge; never rejects. */
-export async function mergeInWorker({ job, port }: WorkerTask): Promise<WorkerOutcome> {
+/** Executes a merge; never rejects. Without a task the thread was only to be started. */
+export async function mergeInWorker(task: WorkerTask | undefined): Promise<WorkerOutcome | undefined> {
+  if (task === undefined) return undefined;
+  const { job, port } = task;
   const caller = callerThread(port);
   const isLarge = bytesOf(job.plan.inputs) > SMALL_BYTES;
   if (isLarge) largeMerges += 1;

@@ -269,6 +269,56 @@ describe('compactionPool', () => {
     await pool.close();
   });
 
+  describe('a merge of a few megabytes at most', () => {
+    const store = new FileStore();
+    for (const timestamp of [1, 2]) {
+      const rows = Array.from({ length: 500 }, (_, index) => encodeUtf8(`key-${1000 + index}`));
+      store.commit(
+        timestamp,
+        rows.map((key) => ({ key, timestamp, kind: PUT as RowKind, value: key })),
+      );
+    }
+    const plan = manualStrategy()({ files: store.files, horizon: 2, pins: [], upper: 2 });
+    if (plan.kind !== 'merge') throw new Error('expected a merge');
+    /** Only a worker takes the memory of reads away. */
+    const isInWorker = async (pool: CompactionPool, job: MergeJob = { plan }): Promise<boolean> => {
+      const reads: Uint8Array[] = [];
+      const open: MergeIo['open'] = (file) => ({
+        read: async (...range) => {
+          const bytes = new Uint8Array(await store.io.open(file).read(...range));
+          reads.push(bytes);
+          return bytes;
+        },
+      });
+      const { rowsWritten } = await pool.run(job, { open, emit: () => Promise.resolve(), givesReads: true });
+      expect(rowsWritten).toBe(500);
+      return reads.every(({ length }) => length === 0);
+    };
+
+    it('does not wait for a thread to start, and those after it go to that thread', async () => {
+      const pool = compactionPool();
+      expect(await isInWorker(pool)).toBe(false);
+      await expect.poll(() => isInWorker(pool), { timeout: 20_000 }).toBe(true);
+      await pool.close();
+    });
+
+    it('does not wait for one in place of a thread that died', async () => {
+      const pool = compactionPool();
+      const module = 'data:text/javascript,process.exit(3)';
+      const operator = { module, export: 'bad', name: 'bad', version: 1 };
+      await expect(isInWorker(pool, { plan, operator })).rejects.toThrow(/worker thread died/);
+      expect(await isInWorker(pool)).toBe(false);
+      await expect.poll(() => isInWorker(pool), { timeout: 20_000 }).toBe(true);
+      await pool.close();
+    });
+
+    it("waits if it has a user's functions", async () => {
+      const pool = compactionPool();
+      expect(await isInWorker(pool, { plan, operator: 'append' })).toBe(true);
+      await pool.close();
+    });
+  });
+
   it('runs filters that are functions here', async () => {
     const { store, job } = filled();
     const filter = { name: 'none', version: 1, keep: () => false };
