@@ -17,6 +17,9 @@ import { ClorthoError } from '@clortho/base';
 /** More bytes than this are written on a thread: copying them would hold up the caller. */
 const INLINE_BYTES_MAX = 256 * 1024;
 
+/** A large file is flushed in parts of this size: on a journaling file system, whoever flushes a small one meanwhile waits for it. */
+const FLUSH_BYTES_MAX = 4 * 1024 * 1024;
+
 /** The system takes no more than 2 GiB in one call. */
 const PART_BYTES_MAX = 2 ** 30;
 
@@ -29,12 +32,16 @@ export async function writeDurably(descriptor: number, bytes: Uint8Array): Promi
   const isSmall = bytes.length <= INLINE_BYTES_MAX;
   let isFlushed = false;
   try {
-    for (let written = 0; written < bytes.length; ) {
-      written += isSmall
-        ? writeSync(descriptor, bytes, written, bytes.length - written)
-        : await writePart(descriptor, bytes, written);
-    }
-    await flush(descriptor);
+    let written = 0;
+    do {
+      const end = Math.min(bytes.length, written + FLUSH_BYTES_MAX);
+      while (written < end) {
+        written += isSmall
+          ? writeSync(descriptor, bytes, written, end - written)
+          : await writePart(descriptor, bytes, written, end);
+      }
+      await flush(descriptor);
+    } while (written < bytes.length);
     isFlushed = true;
   } finally {
     if (isSmall || isFlushed) closeSync(descriptor);
@@ -80,10 +87,9 @@ export async function flushPath(path: string): Promise<void> {
   }
 }
 
-function writePart(descriptor: number, bytes: Uint8Array, start: number): Promise<number> {
+function writePart(descriptor: number, bytes: Uint8Array, start: number, end: number): Promise<number> {
   return new Promise((resolve, reject) => {
-    const length = Math.min(bytes.length - start, PART_BYTES_MAX);
-    write(descriptor, bytes, start, length, null, (error, written) => {
+    write(descriptor, bytes, start, end - start, null, (error, written) => {
       if (error) reject(error);
       else resolve(written);
     });

@@ -1,11 +1,42 @@
 /** A file system that takes long: its callers wait, and nobody else. */
 import { execFileSync } from 'node:child_process';
-import { closeSync, openSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { expect, test } from 'vitest';
-import { readRange } from '../../src/file/file-bytes.ts';
+import { expect, test, vi } from 'vitest';
+import { readRange, writeDurably } from '../../src/file/file-bytes.ts';
 import { temporaryDirectory } from '../fixture.ts';
+
+/** How large files were when they were flushed. */
+const flushed = vi.hoisted((): number[] => []);
+
+vi.mock('node:fs', async (original) => {
+  const fs = await original<typeof import('node:fs')>();
+  const fsync = (descriptor: number, done: (error: Error | null) => void): void => {
+    flushed.push(fs.fstatSync(descriptor).size);
+    fs.fsync(descriptor, done);
+  };
+  return { ...fs, fsync };
+});
+
+const PART = 4 * 1024 * 1024;
+
+test.each([
+  [0, [0]],
+  [PART, [PART]],
+  [2 * PART + 1, [PART, 2 * PART, 2 * PART + 1]],
+])(
+  'a file of %i bytes is flushed in parts, so that others wait for one part at most',
+  async (size, sizes) => {
+    const path = join(await temporaryDirectory(), 'file');
+    const bytes = randomBytes(size);
+    flushed.length = 0;
+    await writeDurably(openSync(path, 'wx'), bytes);
+    expect(flushed).toEqual(sizes);
+    expect(readFileSync(path).equals(bytes)).toBe(true);
+  },
+);
 
 /** To open a pipe for reading takes until somebody writes to it. This worker does if the test itself is held up, and says so. */
 const RESCUE = `
