@@ -16,7 +16,7 @@
  * - Memory is never more than the budget. A little is set aside with the first row, all of it once that is full, for nothing: to set
  *   aside tens of megabytes takes longer than a thousand reads, and to move rows there longer than to read them again.
  */
-import { ClorthoError, writeBytes } from '@clortho/base';
+import { ClorthoError, unfilledMemory, writeBytes } from '@clortho/base';
 
 /** The limits of a row cache. */
 export interface RowCacheOptions {
@@ -241,7 +241,7 @@ export class RowCache {
 
   /** Sets memory aside, and begins anew. */
   #allocate({ ringBytes, buckets }: Sizes): void {
-    const ring = new ArrayBuffer(ringBytes);
+    const ring = unfilledMemory(ringBytes);
     this.#ringBytes = ringBytes;
     this.#buckets = buckets;
     this.#slots = new Uint32Array(buckets * BUCKET_WORDS);

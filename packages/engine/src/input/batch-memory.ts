@@ -7,6 +7,7 @@
  * - What was reserved is given to nobody else until all that was reserved in its chunk is done with. Then the chunk in use begins anew,
  *   which keeps it in the caches of the processor and out of garbage collection. Any other goes when the last batch in it does.
  */
+import { unfilledMemory } from '@clortho/base';
 
 /** A chunk has room for so many reservations like the one that begins it, … */
 const RESERVATIONS_PER_CHUNK = 32;
@@ -26,7 +27,7 @@ export class BatchMemory {
   reserve(length: number): number {
     if (this.#end + length > this.bytes.length) {
       const wanted = Math.min(CHUNK_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, RESERVATIONS_PER_CHUNK * length));
-      this.bytes = new Uint8Array(Buffer.allocUnsafeSlow(Math.max(wanted, length)).buffer);
+      this.bytes = new Uint8Array(unfilledMemory(Math.max(wanted, length)));
       this.#end = 0;
       this.#reservations = 0;
     }

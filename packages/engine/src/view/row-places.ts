@@ -9,7 +9,15 @@
  * - What is found is the newest row of the key in the file, and a put. What is not found may be there all the same.
  * - No handle is used twice: a slot of a block that was let go of finds nothing, and is free.
  */
-import { compareSlices, EMPTY_BYTES, fetched, freeMemory, type Hash64, hashBytes } from '@clortho/base';
+import {
+  compareSlices,
+  EMPTY_BYTES,
+  fetched,
+  freeMemory,
+  type Hash64,
+  hashBytes,
+  unfilledMemory,
+} from '@clortho/base';
 import { type Block, PUT } from '@clortho/sst';
 
 /*
@@ -76,7 +84,7 @@ export class RowPlaces {
   /** Makes an empty table of so many slots: none, or more than a few. */
   constructor(slots: number) {
     this.slots = slots;
-    this.#words = new Int32Array(slots * SLOT_WORDS);
+    this.#words = new Int32Array(unfilledMemory(slots * SLOT_BYTES));
   }
 
   /** See {@link valueStart}. */
@@ -97,7 +105,7 @@ export class RowPlaces {
     return !this.#hasHandles() && 2 * this.#blocks < this.#fileOf.length;
   }
 
-  /** Writes to the next page of a new table: the first touch takes longer than a search. Tells whether there was one. */
+  /** Clears the next page of a new table: the first touch takes longer than a search. Tells whether there was one. */
   touch(): boolean {
     if (this.#touched >= this.#words.length) return false;
     this.#words.fill(0, this.#touched, this.#touched + PAGE_WORDS);

@@ -4,6 +4,7 @@
  *
  *     append(a) append(b) append(c)      [ a b . ] [ c . . . . . ]      take() ──► a b, c
  */
+import { unfilledMemory } from '@clortho/base';
 import type { SparePieces } from './spare-pieces.ts';
 
 const FIRST_BYTES = 4096;
@@ -72,16 +73,12 @@ export class FileOutput {
   }
 
   #new(least: number, bytes: number): Uint8Array {
-    if (this.length > 0 || this.#expectedBytes <= bytes) return unfilled(Math.max(least, bytes));
+    if (this.length > 0 || this.#expectedBytes <= bytes)
+      return new Uint8Array(unfilledMemory(Math.max(least, bytes)));
     const expected = Math.max(least, this.#expectedBytes);
     return (
       this.#spare?.take(expected) ??
-      unfilled(expected > LARGE_BYTES ? Math.max(expected, MAPPED_BYTES) : expected)
+      new Uint8Array(unfilledMemory(expected > LARGE_BYTES ? Math.max(expected, MAPPED_BYTES) : expected))
     );
   }
-}
-
-/** Returns memory that is not filled with zeros: every byte of it is written before anybody sees it. */
-function unfilled(bytes: number): Uint8Array {
-  return new Uint8Array(Buffer.allocUnsafeSlow(bytes).buffer);
 }
