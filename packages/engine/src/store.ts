@@ -22,7 +22,7 @@ import type { DiskCache } from '@clortho/block-cache';
 import { type ManifestContext, type ShardState, settledTimestamp } from '@clortho/manifest';
 import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
-import { abortable } from './abortable.ts';
+import { abortable, abortableUntilSent } from './abortable.ts';
 import type {
   Bytes,
   CallOptions,
@@ -405,25 +405,31 @@ export class Store {
 
   /**
    * Makes `timestamp` the horizon of all `kv` families: reads at it and later stay exact, earlier ones throw. If it fails, that may be so
-   * on some shards already: call it again.
+   * on some shards already: call it again. It can be aborted until the first horizon is sent.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if it lies beyond now (external time: beyond the last commit).
    */
-  async truncateHistory(timestamp: Timestamp): Promise<TruncateResult> {
+  async truncateHistory(timestamp: Timestamp, options: CallOptions = {}): Promise<TruncateResult> {
     this.#checkWritable();
+    checkNames(options, 'call');
     const { manifest, keeper, catalog, record } = this.#parts;
+    const { signal } = options;
     const moment = ownedTime(timestamp);
-    await catalog.refresh();
-    const view = await keeper.refresh();
-    const horizon = checkedAsOf(moment, view, record.time, this.#clock);
-    await this.#settle(horizon);
-    return truncateHistory({ manifest, keeper, held: this.#held, families: catalog.families }, horizon);
+    return abortableUntilSent(signal, async (send) => {
+      await catalog.refresh();
+      const horizon = checkedAsOf(moment, await keeper.refresh(), record.time, this.#clock);
+      throwIfAborted(signal);
+      await this.#settle(horizon);
+      const context = { manifest, keeper, held: this.#held, families: catalog.families };
+      return truncateHistory(context, horizon, send);
+    });
   }
 
   /** Merges everything that was committed before the call into its final place and returns what was done. */
   async compact(options: CallOptions = {}): Promise<CompactResult> {
     this.#checkWritable();
-    await this.#parts.keeper.refresh();
+    checkNames(options, 'call');
+    await abortable(this.#parts.keeper.refresh(), options.signal);
     return this.#compactor.compactAll(options.signal);
   }
 
@@ -433,23 +439,25 @@ export class Store {
    */
   async gc(options: CallOptions = {}): Promise<GcResult> {
     this.#checkWritable();
-    checkNames(options, 'gc');
+    checkNames(options, 'call');
     throwIfAborted(options.signal);
     return abortable(this.#collector.pass(options.signal), options.signal);
   }
 
   /**
    * Splits a shard in two at `key`, which becomes the first key of the right one. No row is read or written; writes and
-   * reads go on meanwhile.
+   * reads go on meanwhile. It can be aborted until it is sent.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if there is no such shard, or the key is not inside it, above its first
    *   key, or longer than 64 bytes; `CLORTHO_UNSUPPORTED` with registers that cannot change several at once;
    *   `CLORTHO_CONFLICT`, `CLORTHO_OUTCOME_UNKNOWN`, `CLORTHO_UNAVAILABLE`.
    */
-  async splitShard(shard: number, key: Bytes): Promise<SplitResult> {
+  async splitShard(shard: number, key: Bytes, options: CallOptions = {}): Promise<SplitResult> {
     this.#checkWritable();
+    checkNames(options, 'call');
     const { manifest, keeper } = this.#parts;
-    return splitShard(manifest, keeper, shard, ownedKeyBytes(key));
+    const first = ownedKeyBytes(key);
+    return abortableUntilSent(options.signal, (send) => splitShard(manifest, keeper, shard, first, send));
   }
 
   /** Returns the tree, the caches and the requests made since the store was opened. Costs no request unless asked to. */

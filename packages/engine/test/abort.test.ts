@@ -1,7 +1,8 @@
 /** Reads that are given up while a file is on its way: the caller hears of it at once. */
+import { isDeepStrictEqual } from 'node:util';
 import { systemClock } from '@clortho/base';
-import { expect, it } from 'vitest';
-import { open } from '../src/index.ts';
+import { describe, expect, it } from 'vitest';
+import { open, type Store } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 import {
   contentsOf,
@@ -150,4 +151,50 @@ it('garbage collection is given up while it lists, and deletes nothing afterward
   expect(await objectKeys(backends.objects)).toEqual(before);
   expect((await store.gc()).objectsDeleted).toBeGreaterThan(0);
   await store.close();
+});
+
+describe.each([
+  ['a split', (store: Store, signal: AbortSignal) => store.splitShard(0, 'm', { signal })],
+  [
+    'a truncation',
+    async (store: Store, signal: AbortSignal, last: number) => store.truncateHistory(last, { signal }),
+  ],
+])('%s', (_, change) => {
+  /** Aborts the change at its n-th call of the registers. Returns whether it had so many, its code, and whether it happened. */
+  async function abortedAt(n: number): Promise<{ call?: string; code: unknown; isDone: boolean }> {
+    const backends = newBackends();
+    const stop = new AbortController();
+    const met: string[] = [];
+    let left = Number.POSITIVE_INFINITY;
+    const registers = hookedRegisters(backends.registers, async (call, _keys, when) => {
+      if (when !== 'before' || left-- !== 0) return;
+      met.push(call);
+      stop.abort();
+      await systemClock.sleep(5);
+    });
+    const store = await open('memory:', { ...backends, registers, compaction: 'manual' });
+    await store.put('k', '1');
+    const { timestamp } = await store.put('k', '2');
+    const before = await contentsOf(backends);
+    left = n;
+    const code = await change(store, stop.signal, timestamp).then(
+      () => undefined,
+      (error: { code: unknown }) => error.code,
+    );
+    left = Number.POSITIVE_INFINITY;
+    await systemClock.sleep(20);
+    const isDone = !isDeepStrictEqual(await contentsOf(backends), before);
+    await store.close();
+    return { ...(met[0] && { call: met[0] }), code, isDone };
+  }
+
+  it('is aborted and does not happen, or happens and says so, at whichever request the signal comes', async () => {
+    const outcomes = [await abortedAt(0)];
+    while (outcomes.at(-1)?.call !== undefined) outcomes.push(await abortedAt(outcomes.length));
+    const sent = outcomes.findIndex(({ call }) => call === 'swap');
+    expect(sent).toBeGreaterThan(0);
+    expect(outcomes.map(({ code, isDone }) => [code, isDone])).toEqual(
+      outcomes.map((_, n) => (n < sent ? ['CLORTHO_ABORTED', false] : [undefined, true])),
+    );
+  });
 });

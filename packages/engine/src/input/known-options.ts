@@ -57,7 +57,7 @@ type Kind =
   | 'prune'
   | 'history'
   | 'warm'
-  | 'gc'
+  | 'call'
   | 'write'
   | 'put'
   | 'del'
@@ -92,7 +92,7 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
   prune: namesOf<Prune>({ mayMatch: true, where: true, onEnd: true }),
   history: namesOf<HistoryOptions>({ family: true, from: true, to: true, atLeast: true, signal: true }),
   warm: namesOf<WarmOptions>({ ...range, family: true, onProgress: true, signal: true }),
-  gc: namesOf<CallOptions>({ signal: true }),
+  call: namesOf<CallOptions>({ signal: true }),
   write: namesOf<WriteOptions>(write),
   put: namesOf<PutOptions>({ ...write, family: true, ifAbsent: true, ifVersion: true }),
   del: namesOf<DelOptions>({ ...write, family: true }),

@@ -23,7 +23,7 @@ const SHARDS_MAX = 100;
 const RACES_MAX = 100;
 
 /**
- * Splits `shard` at `key`, which becomes the first key of its right part.
+ * Splits `shard` at `key`, which becomes the first key of its right part. `send` is called before every swap, and may throw in its place.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if there is no such shard, the key is not inside it or too long, or there are
  *   too many shards; `CLORTHO_CONFLICT` if races were lost too often; `CLORTHO_UNSUPPORTED` if the registers cannot
@@ -34,6 +34,7 @@ export async function splitShard(
   keeper: ViewKeeper,
   shard: number,
   key: Uint8Array,
+  send: () => void,
 ): Promise<SplitResult> {
   if (!manifest.registers.supports.atomicMany) {
     const facts = `registers=${manifest.registers.name}`;
@@ -44,7 +45,9 @@ export async function splitShard(
     const view = await keeper.refresh();
     const state = stateOfShard(view, shard);
     checkSplit(versioned.map, shard, key);
-    const outcome = state === undefined ? 'lost' : await splitHead(manifest, versioned, state, key);
+    if (state === undefined) return 'lost';
+    send();
+    const outcome = await splitHead(manifest, versioned, state, key);
     // It is split, whether or not that can be seen here at once. The next change of the shard would be lost.
     if (outcome !== 'lost') await keeper.refresh().catch(ignoreExpected);
     return outcome;

@@ -44,14 +44,19 @@ export interface TruncateContext {
   readonly families: readonly Family[];
 }
 
-/** Makes `timestamp` the horizon of all `kv` families; it must be settled on every shard. */
-export async function truncateHistory(context: TruncateContext, timestamp: number): Promise<TruncateResult> {
+/** Makes `timestamp` the horizon of all `kv` families; it must be settled on every shard. `send` is called before anything changes, and may throw. */
+export async function truncateHistory(
+  context: TruncateContext,
+  timestamp: number,
+  send: () => void,
+): Promise<TruncateResult> {
   const { manifest, keeper, held, families } = context;
   const records = families.map(({ record }) => record).filter(({ kind }) => kind === 'kv');
   const numbers = records.map(({ number }) => number);
   // Which versions are the newest of their keys is known only when they are read: compaction drops the others.
   const droppable = records.filter(({ keepVersions }) => keepVersions === 0).map(({ number }) => number);
   await held.read(); // Pins that cannot be read are found out before anything has changed.
+  send();
   await changeShards(manifest, keeper, (state) => {
     const behind = numbers.filter((number) => horizonOf(state.head, number) < timestamp);
     if (behind.length === 0) return undefined;
