@@ -405,7 +405,7 @@ export class Store {
 
   /**
    * Makes `timestamp` the horizon of all `kv` families: reads at it and later stay exact, earlier ones throw. If it fails, that may be so
-   * on some shards already: call it again. It can be aborted until the first horizon is sent.
+   * on some shards already: call it again. It can be aborted until it begins to change something.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if it lies beyond now (external time: beyond the last commit).
    */
@@ -413,12 +413,13 @@ export class Store {
     this.#checkWritable();
     checkNames(options, 'call');
     const { manifest, keeper, catalog, record } = this.#parts;
-    const { signal } = options;
     const moment = ownedTime(timestamp);
-    return abortableUntilSent(signal, async (send) => {
+    return abortableUntilSent(options.signal, async (send) => {
       await catalog.refresh();
-      const horizon = checkedAsOf(moment, await keeper.refresh(), record.time, this.#clock);
-      throwIfAborted(signal);
+      const view = await keeper.refresh();
+      const horizon = checkedAsOf(moment, view, record.time, this.#clock);
+      // To close a time is a change, too.
+      if (view.shards.some(({ head }) => horizon > settledTimestamp(head))) send();
       await this.#settle(horizon);
       const context = { manifest, keeper, held: this.#held, families: catalog.families };
       return truncateHistory(context, horizon, send);

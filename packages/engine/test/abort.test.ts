@@ -156,6 +156,10 @@ it('garbage collection is given up while it lists, and deletes nothing afterward
 describe.each([
   ['a split', (store: Store, signal: AbortSignal) => store.splitShard(0, 'm', { signal })],
   [
+    'a truncation at a time that is not closed yet',
+    (store: Store, signal: AbortSignal, last: number) => store.truncateHistory(last + 1, { signal }),
+  ],
+  [
     'a truncation',
     async (store: Store, signal: AbortSignal, last: number) => store.truncateHistory(last, { signal }),
   ],
@@ -176,6 +180,7 @@ describe.each([
     await store.put('k', '1');
     const { timestamp } = await store.put('k', '2');
     const before = await contentsOf(backends);
+    await systemClock.sleep(3);
     left = n;
     const code = await change(store, stop.signal, timestamp).then(
       () => undefined,
@@ -197,4 +202,41 @@ describe.each([
       outcomes.map((_, n) => (n < sent ? ['CLORTHO_ABORTED', false] : [undefined, true])),
     );
   });
+});
+
+it.each([null, new AbortController()])(
+  'what is no signal is refused before anything is changed: %s',
+  async (given) => {
+    const backends = newBackends();
+    const store = await open('memory:', { ...backends, compaction: 'manual' });
+    const { timestamp } = await store.put('k', 'v');
+    const before = await contentsOf(backends);
+    const options = { signal: given as unknown as AbortSignal };
+    for (const call of [
+      () => store.put('k', 'w', options),
+      () => store.splitShard(0, 'm', options),
+      () => store.truncateHistory(timestamp, options),
+      () => store.compact(options),
+    ])
+      expect(await codeOf(call)).toBe('CLORTHO_INVALID');
+    await store.close();
+    expect(await contentsOf(backends)).toEqual(before);
+  },
+);
+
+it('a compaction is aborted while it waits for another', async () => {
+  const backends = newBackends();
+  const gate = newGate();
+  let isStalling = false;
+  const objects = hookedObjects(backends.objects, () => (isStalling ? gate.wait() : undefined));
+  const tuning = { threads: 0, headFileBytes: 0 };
+  const store = await open('memory:', { ...backends, objects, compaction: 'manual', tuning });
+  for (const value of ['1', '2']) await store.put('k', value);
+  isStalling = true;
+  const first = store.compact();
+  await gate.reached;
+  expect(await codeOf(() => store.compact({ signal: AbortSignal.timeout(20) }))).toBe('CLORTHO_ABORTED');
+  gate.open();
+  expect((await first).jobs).toBe(1);
+  await store.close();
 });

@@ -84,7 +84,14 @@ describe('a merge into base', () => {
         return systemClock.sleep(ms, signal);
       },
     };
-    const store = await open('memory:', { ...quiet, clock, tuning: { ...quiet.tuning, threads: 1 } });
+    // With an operator a merge waits for the thread, however small it is.
+    const families = { default: { merge: 'append' } } as const;
+    const store = await open('memory:', {
+      ...quiet,
+      families,
+      clock,
+      tuning: { ...quiet.tuning, threads: 1 },
+    });
     await store.write(rows(1, 'a'));
     await store.compact();
     let aborted = 0;

@@ -11,7 +11,7 @@ import { executeMerge } from '../merge/execute-merge.ts';
 import type { MergeIo, MergeJob, MergeResult, MergeRunOptions } from '../merge/merge-job.ts';
 import type { CompactionFile } from '../strategy/compaction-file.ts';
 import type { KeyRange } from '../versions/clip-range-deletes.ts';
-import { MergeThreads, NoThreads } from './merge-threads.ts';
+import { IDLE_MS, MergeThreads, NoThreads } from './merge-threads.ts';
 import { type CallerMessage, decodeError, encodeError, type WorkerMessage } from './wire.ts';
 
 /** How many threads a pool has. */
@@ -46,13 +46,13 @@ interface Size {
 const HEAP_MIB = 512;
 /** A merge of no more than this takes less time than the way to another thread and back. */
 const SMALL: Size = { bytes: 16 * 1024, rows: 256 };
-/** And one of no more than this is done before a thread has started, in slices of so many milliseconds. */
+/** And one of no more than this is as a rule done before a thread has started; it runs in slices of so many milliseconds. */
 const SOONER_THAN_A_THREAD: Size = { bytes: 4 * 1024 * 1024, rows: 65_536 };
 const SLICE_MS = 2;
 /** How long it takes until threads are tried again where none came up. */
 const NO_THREADS_MS = 60_000;
 
-/** Returns a pool. Threads start with the first merge that needs one and end when idle. */
+/** Returns a pool. Threads start with the first large merge, or the second of a few megabytes within 30 s, and end when idle. */
 export function compactionPool({
   threads = 1,
   mergesPerThread = 1,
@@ -74,6 +74,8 @@ export function compactionPool({
     current = undefined;
   };
   let withoutUntil = 0;
+  /** When a merge was last begun here for want of a thread. */
+  let lastHereMs = Number.NEGATIVE_INFINITY;
   /** Returns what `use` makes of the threads; `undefined` if none comes up. */
   const withThreads = async <T>(use: (threads: MergeThreads) => Promise<T>): Promise<T | undefined> => {
     starting ??= start().catch((error: unknown) => {
@@ -94,8 +96,10 @@ export function compactionPool({
     if (isHere || !isPlainData(job) || isWithin(job, SMALL)) return executeMerge(job, io, options);
     throwIfAborted(options.signal);
     if (current?.isReady !== true && isWithin(job, SOONER_THAN_A_THREAD)) {
-      // A thread that dies before it has a merge is replaced for the next one.
-      withThreads((started) => started.summon()).catch(() => undefined);
+      const now = systemClock.monotonic();
+      // Merges that come more seldom would never meet it. One that dies before it has a merge is replaced for the next.
+      if (now - lastHereMs < IDLE_MS) withThreads((started) => started.summon()).catch(() => undefined);
+      lastHereMs = now;
       return executeMerge(job, io, { ...options, sliceMs: SLICE_MS });
     }
     const result = await withThreads((started) => runInWorker(started, job, io, options));

@@ -10,7 +10,8 @@
 import type { Piscina, TaskQueue } from 'piscina';
 import type { WorkerOutcome, WorkerTask } from './wire.ts';
 
-const IDLE_MS = 30_000;
+/** A thread ends after so long without a merge. */
+export const IDLE_MS = 30_000;
 
 type Task = Parameters<TaskQueue['push']>[0];
 

@@ -93,7 +93,7 @@ describe('compactionPool', () => {
     const plan = manualStrategy()({ files: store.files, horizon: 2, pins: [], upper: 2 });
     if (plan.kind !== 'merge') throw new Error('expected a merge');
     const writer = { codec: 'none' as const };
-    const job: MergeJob = { plan, writer, targetFileBytes: 2_000_000 };
+    const job: MergeJob = { plan, writer, targetFileBytes: 2_000_000, operator: 'append' }; // So it waits for a worker.
     const pieces = async (pool: CompactionPool): Promise<Uint8Array[][]> => {
       const files: Uint8Array[][] = [];
       const emit = ({ chunks }: MergeOutput): Promise<void> => Promise.resolve(void files.push([...chunks]));
@@ -300,6 +300,17 @@ describe('compactionPool', () => {
       expect(await isInWorker(pool)).toBe(false);
       await expect.poll(() => isInWorker(pool), { timeout: 20_000 }).toBe(true);
       await pool.close();
+    });
+
+    it('starts none by itself', async () => {
+      const pool = compactionPool();
+      const started = vi.fn();
+      process.on('worker', started);
+      await isInWorker(pool);
+      await pool.close();
+      await new Promise(setImmediate);
+      process.off('worker', started);
+      expect(started).not.toHaveBeenCalled();
     });
 
     it('does not wait for one in place of a thread that died', async () => {

@@ -176,7 +176,8 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
 const OPEN_ENDED: ReadonlySet<Kind> = new Set<Kind>(['open', 'operation', 'prune']);
 
 /**
- * Throws if options are no object, or have a name that is not known; for some, only if it is one that is known written otherwise.
+ * Throws if options are no object, have a `signal` that is none, or have a name that is not known; for some, only if it is one that is known
+ * written otherwise.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID`.
  */
@@ -184,6 +185,10 @@ export function checkNames(options: object, kind: Kind): void {
   if (typeof options !== 'object' || options === null)
     throw new ClorthoError('CLORTHO_INVALID', `the ${kind} options are an object: found=${String(options)}`);
   for (const name in options) if (!KNOWN[kind].has(name)) refuse(name, kind);
+  const { signal } = options as CallOptions;
+  // Found out later, the call would fail and what it has begun would happen all the same.
+  if (signal !== undefined && KNOWN[kind].has('signal') && typeof signal?.addEventListener !== 'function')
+    throw new ClorthoError('CLORTHO_INVALID', `a signal is an AbortSignal: signal=${String(signal)}`);
 }
 
 /**

@@ -30,6 +30,7 @@ import {
   NO_FILES,
   type ShardState,
 } from '@clortho/manifest';
+import { abortable } from '../abortable.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Family } from '../catalog/family.ts';
 import { BYTES, RUNS } from '../commit/back-pressure.ts';
@@ -218,8 +219,10 @@ export class Compactor {
   /** Merges every family of every shard into its final place. */
   async compactAll(signal?: AbortSignal): Promise<CompactResult> {
     const before = this.#counts;
-    const turn = this.#manual.then(() => this.#compactPlaces(signal));
+    const earlier = this.#manual;
+    const turn = earlier.then(() => this.#compactPlaces(signal));
     this.#manual = turn.catch(() => undefined);
+    await abortable(earlier, signal);
     await turn;
     const after = this.#counts;
     return {
@@ -241,6 +244,7 @@ export class Compactor {
   }
 
   async #compactPlaces(signal: AbortSignal | undefined): Promise<void> {
+    throwIfAborted(signal);
     const until = signal === undefined ? this.#stop.signal : AbortSignal.any([signal, this.#stop.signal]);
     const seen = new Set<string>();
     const isNew = ({ shard, family }: Place): boolean => !seen.has(`${shard} ${family.record.number}`);

@@ -23,7 +23,7 @@ const SHARDS_MAX = 100;
 const RACES_MAX = 100;
 
 /**
- * Splits `shard` at `key`, which becomes the first key of its right part. `send` is called before every swap, and may throw in its place.
+ * Splits `shard` at `key`, which becomes the first key of its right part. `send` is called before a swap, and may throw in place of the first.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if there is no such shard, the key is not inside it or too long, or there are
  *   too many shards; `CLORTHO_CONFLICT` if races were lost too often; `CLORTHO_UNSUPPORTED` if the registers cannot

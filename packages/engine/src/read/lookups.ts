@@ -18,6 +18,8 @@ import type { Turns } from './turns.ts';
 
 /** How many loads of one call are on their way at the same time. */
 export const GETS_IN_FLIGHT_MAX = 64;
+/** To ask for a block and decode it takes as long as so many lookups in memory, at least. */
+const KEYS_PER_LOAD = 32;
 /** So many lookups wait at a time. */
 const BLOCKED_MAX = 1000;
 
@@ -70,6 +72,8 @@ export class Lookups<T> {
   async #load(group: readonly Running[]): Promise<void> {
     throwIfAborted(this.#signal);
     await allEnded(group.map(({ lookup }) => lookup.load(this.#signal)));
+    const turn = this.#turns.goOn(KEYS_PER_LOAD);
+    if (turn !== undefined) await turn;
     for (const running of group) {
       const pause = this.#goOn(running);
       if (pause !== undefined) await pause;
