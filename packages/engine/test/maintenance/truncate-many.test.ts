@@ -21,5 +21,8 @@ it('drops more files at once than a call takes arguments', async () => {
     held: { read: () => Promise.resolve({ everything: false, pins: [] }) },
     families: [{ record: { number: 0, kind: 'kv', keepVersions: 0 } }],
   } as unknown as TruncateContext;
-  expect(await truncateHistory(context, 10)).toMatchObject({ filesDropped: FILES, bytesFreed: FILES });
+  expect(await truncateHistory(context, 10, () => undefined)).toMatchObject({
+    filesDropped: FILES,
+    bytesFreed: FILES,
+  });
 });
