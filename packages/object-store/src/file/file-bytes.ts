@@ -28,7 +28,11 @@ const closeFile = promisify(close);
 const flush = promisify(fsync);
 
 /** Writes `bytes` to an empty file and closes it; on disk when it resolves. */
-export async function writeDurably(descriptor: number, bytes: Uint8Array): Promise<void> {
+export async function writeDurably(
+  descriptor: number,
+  bytes: Uint8Array,
+  flushPart: (descriptor: number) => Promise<void> = flush,
+): Promise<void> {
   const isSmall = bytes.length <= INLINE_BYTES_MAX;
   let isFlushed = false;
   try {
@@ -40,7 +44,7 @@ export async function writeDurably(descriptor: number, bytes: Uint8Array): Promi
           ? writeSync(descriptor, bytes, written, end - written)
           : await writePart(descriptor, bytes, written, end);
       }
-      await flush(descriptor);
+      await flushPart(descriptor);
     } while (written < bytes.length);
     isFlushed = true;
   } finally {

@@ -1,24 +1,12 @@
 /** A file system that takes long: its callers wait, and nobody else. */
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { closeSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { readRange, writeDurably } from '../../src/file/file-bytes.ts';
 import { temporaryDirectory } from '../fixture.ts';
-
-/** How large files were when they were flushed. */
-const flushed = vi.hoisted((): number[] => []);
-
-vi.mock('node:fs', async (original) => {
-  const fs = await original<typeof import('node:fs')>();
-  const fsync = (descriptor: number, done: (error: Error | null) => void): void => {
-    flushed.push(fs.fstatSync(descriptor).size);
-    fs.fsync(descriptor, done);
-  };
-  return { ...fs, fsync };
-});
 
 const PART = 4 * 1024 * 1024;
 
@@ -31,8 +19,8 @@ test.each([
   async (size, sizes) => {
     const path = join(await temporaryDirectory(), 'file');
     const bytes = randomBytes(size);
-    flushed.length = 0;
-    await writeDurably(openSync(path, 'wx'), bytes);
+    const flushed: number[] = [];
+    await writeDurably(openSync(path, 'wx'), bytes, async (file) => void flushed.push(fstatSync(file).size));
     expect(flushed).toEqual(sizes);
     expect(readFileSync(path).equals(bytes)).toBe(true);
   },
