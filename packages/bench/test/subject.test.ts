@@ -10,9 +10,3 @@ test('a subject that gives no answer is killed, and so is one that does not end'
   const ending = await startSubject(HANGING, import.meta.url, {}, { answerMsMost: 5000 });
   await ending.end();
 });
-
-test('rounds may have less time than getting ready takes', async () => {
-  const asked = await startSubject(HANGING, import.meta.url, {}, { roundMsMost: 1 });
-  await expect(asked.round()).rejects.toThrow('gave no answer for 1 ms');
-  await asked.end();
-});

@@ -30,7 +30,7 @@ const ABOUT = [
   'YCSB reads by the synchronous call of a store that has one; of Clortho that is `peek`, and `get` where memory cannot answer. ' +
     'Stores that do not group the writes of many callers are given a group commit: puts that come while a batch is on ' +
     'its way leave together. Two million operations are drawn, over all records, before the time begins. LMDB has strings as keys, which it documents as faster. A write workload that takes longer than ' +
-    '12 s is cut off, which leaves the slower store with the smaller tree. Clortho frees replaced files when `gc()` is called; ' +
+    '12 s is cut off, which leaves the slower store with the smaller tree; a store that takes as long for a full scan scans only the first rows. Clortho frees replaced files when `gc()` is called; ' +
     'that is done before its space is measured.',
 ];
 
@@ -39,7 +39,8 @@ const ABOUT_CLOUD =
   'being one unit of DynamoDB on demand. For Clortho the delays are in front of objects and registers in memory; SlateDB speaks ' +
   'S3 with a server that holds its requests back. Stores are loaded and caches filled without delays. SlateDB takes no figure ' +
   'for its cache in memory, which would hold everything. So all but its first 200 reads leave nothing there, which keeps indexes and ' +
-  'filters, and with a tenth cached it has parts of 64 KiB of its objects on disk.';
+  'filters, and with a tenth cached it has parts of 64 KiB of its objects on disk. It reads without a pool of connections, with which ' +
+  'its binding deadlocks: that costs it up to a third of its rate, and no request.';
 
 /** Returns the page. */
 export function renderPage(results: Results, machine: string, day: string): string {

@@ -7,7 +7,7 @@
  * Invariants:
  * - One process works at a time; the others wait.
  * - Each round begins with another peer, so that nobody always comes after the same one.
- * - Whoever fails leaves the group, in the cloud at first only the round, and the results say so; a peer that cannot be loaded leaves altogether.
+ * - Whoever fails leaves the group, and the results say so; a peer that cannot be loaded leaves altogether.
  */
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -34,10 +34,6 @@ export interface Plan {
 const ROUNDS_MOST = 8;
 /** Loading, or all overwrites, of a million entries take a minute or two; who takes longer hangs, and leaves. */
 const ANSWER_MS_MOST = 300_000;
-/** A round in the cloud opens a store and reads for some seconds before it begins; who takes longer for that hangs. */
-const CLOUD_WARM_UP_MS_MOST = 30_000;
-/** New processes for stores that fail in the cloud, all together: each loads again, for a minute. */
-const RESTARTS_MOST = 3;
 
 /** Returns the groups with the workloads that are wanted. */
 export function chosen(only: readonly string[] | undefined): Group[] {
@@ -72,7 +68,6 @@ class Comparison {
   readonly #plan: Plan;
   readonly #folder: string;
   readonly #progress: Progress;
-  #restarts = 0;
   #peers: readonly Peer[];
 
   constructor(plan: Plan, peers: readonly Peer[], folder: string, progress: Progress) {
@@ -142,25 +137,11 @@ class Comparison {
           if (group.isFreshEachRound) await subject.end();
           if (systemClock.monotonic() - began > ROUNDS_MOST * 1000 * this.#plan.seconds) slow.add(peer.name);
         });
-        if (!isThere && !(await this.#startAgain(peer, group, subjects))) present.delete(peer);
+        if (!isThere) present.delete(peer);
       }
       yield;
     }
     for (const [peer, taken] of samples) this.lines.push({ workload: workload.name, peer, samples: taken });
-  }
-
-  /** Gives another store that failed in the cloud a new process: SlateDB hangs there at times. Returns whether it is back. */
-  async #startAgain(
-    peer: Peer,
-    group: Group,
-    subjects: Map<string, Subject<Sample | undefined>>,
-  ): Promise<boolean> {
-    if (!group.needsCloud || peer.name === CLORTHO || this.#restarts === RESTARTS_MOST) return false;
-    this.#restarts += 1;
-    rmSync(join(this.#folder, group.name, peer.name), { recursive: true, force: true });
-    return this.#orLeave(peer, group.name, async () => {
-      subjects.set(peer.name, await this.#startIn(peer, group));
-    });
   }
 
   #startIn(peer: Peer, { name, module, durable, loaded }: Group): Promise<Subject<Sample | undefined>> {
@@ -185,13 +166,7 @@ class Comparison {
     const setup: RunSetup = { peer: peer.name, group, folder, durable, entries, seed, seconds };
     const isProfiled = profile !== undefined && peer.name === CLORTHO;
     const execArgv = isProfiled ? ['--cpu-prof', `--cpu-prof-dir=${join(profile, group)}`] : [];
-    const roundMsMost =
-      group === 'cloud' ? CLOUD_WARM_UP_MS_MOST + ROUNDS_MOST * 1000 * seconds : ANSWER_MS_MOST;
-    return startSubject(module, import.meta.url, setup, {
-      execArgv,
-      answerMsMost: ANSWER_MS_MOST,
-      roundMsMost,
-    });
+    return startSubject(module, import.meta.url, setup, { execArgv, answerMsMost: ANSWER_MS_MOST });
   }
 
   /** Returns whether `work` was done. */

@@ -26,8 +26,6 @@ export interface SubjectOptions {
   readonly execArgv?: readonly string[];
   /** A subject that does not answer for so long hangs: it is killed. Never by default. */
   readonly answerMsMost?: number;
-  /** The same once it is ready, where rounds take far less than preparing does. Default: `answerMsMost`. */
-  readonly roundMsMost?: number;
 }
 
 /** Starts the module `path`, relative to `base`, and waits until it is ready. */
@@ -35,7 +33,7 @@ export async function startSubject<Outcome>(
   path: string,
   base: string,
   setup: object,
-  { execArgv = [], answerMsMost, roundMsMost = answerMsMost }: SubjectOptions = {},
+  { execArgv = [], answerMsMost }: SubjectOptions = {},
 ): Promise<Subject<Outcome>> {
   const module = fileURLToPath(new URL(path, base));
   const child = fork(module, [], { execArgv: [...execArgv], serialization: 'advanced' });
@@ -45,11 +43,11 @@ export async function startSubject<Outcome>(
   return {
     async round(request = 'round') {
       child.send(request);
-      return ((await answer(child, roundMsMost)) ?? undefined) as Outcome;
+      return ((await answer(child, answerMsMost)) ?? undefined) as Outcome;
     },
     async end() {
       if (child.connected) child.disconnect();
-      const timer = killLater(child, roundMsMost);
+      const timer = killLater(child, answerMsMost);
       await exited;
       clearTimeout(timer);
     },

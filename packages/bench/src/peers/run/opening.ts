@@ -8,3 +8,6 @@ export const KEEP_NOTHING_MS = 1;
 
 /** Batches in flight while a store is loaded. */
 export const LOAD_IN_FLIGHT = 8;
+
+/** A store that takes longer for all rows is measured with fewer. */
+export const ROUND_SECONDS_MOST = 12;

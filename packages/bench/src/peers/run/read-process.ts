@@ -7,7 +7,7 @@ import { MANY_KEYS, READ_CALLERS, SHORT_SCAN_ROWS } from '../workloads.ts';
 import { callFor, loopFor } from './callers.ts';
 import { comeToRest } from './come-to-rest.ts';
 import { absentKey, checkRow, checkValue, keyOfNumber, rowsheet } from './dataset.ts';
-import { KEEP_MS, LOAD_IN_FLIGHT } from './opening.ts';
+import { KEEP_MS, LOAD_IN_FLIGHT, ROUND_SECONDS_MOST } from './opening.ts';
 import { measured, type RunSetup, type Sample } from './sample.ts';
 import { writeRows } from './write-rows.ts';
 
@@ -25,7 +25,14 @@ await beSubject(async (given) => {
   if (!peer.persistent) await writeRows(driver, rowsheet(entries, driver.keys, seed), LOAD_IN_FLIGHT);
   // The keys are old by the time that anything is measured: the garbage collector has moved them to where they stay.
   const works = worksOf(driver, entries, seed);
+  const began = performance.now();
   await scanAll(driver, entries);
+  const scanSeconds = (performance.now() - began) / 1000;
+  if (scanSeconds > ROUND_SECONDS_MOST)
+    Object.assign(
+      works,
+      firstRows(driver, Math.ceil((entries * Math.min(seconds, scanSeconds)) / scanSeconds)),
+    );
   await comeToRest();
   const warm = new Set<string>();
   return {
@@ -99,6 +106,15 @@ function worksOf(driver: Driver, entries: number, seed: number): Readonly<Record
     'scan-50': shortScans(scanFrom),
     'scan-50-chunks': shortScans(driver.scanChunksFrom?.bind(driver) ?? scanFrom),
   };
+}
+
+/** The full scans of a store that is slow at them: of so many rows. */
+function firstRows(driver: Driver, rows: number): Readonly<Record<string, Work>> {
+  const first = keyOfNumber(0, driver.keys);
+  const scan: LookingScan = (look) =>
+    driver.scanFrom(first, rows, (key, value) => look(key.length, value.length, value[0]));
+  const work: Work = (seconds) => repeatFor(seconds, () => lookAtAll(scan, rows));
+  return { scan: work, 'scan-chunks': work };
 }
 
 function checkAbsent(value: unknown): void {

@@ -1,16 +1,17 @@
-/** A process that writes all rows in random order to an empty store, anew in each round. */
+/**
+ * A process that writes all rows in random order to an empty store, anew in each round. A peer that is slow is stopped: its tree is smaller
+ * than that of the others then, which is to its advantage.
+ */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beSubject } from '../../workload/subject.ts';
 import { importPeer, peerNamed } from '../peers.ts';
 import { rowsheet } from './dataset.ts';
-import { KEEP_MS } from './opening.ts';
+import { KEEP_MS, ROUND_SECONDS_MOST } from './opening.ts';
 import { measured, type RunSetup, type Sample } from './sample.ts';
 import { checkWritten, writeRows } from './write-rows.ts';
 
 const WARM_UP_ROWS = 20_000;
-/** A peer that is slow is stopped: its tree is smaller than that of the others then, which is to its advantage. */
-const ROUND_SECONDS_MOST = 12;
 
 await beSubject(async (given) => {
   const setup = given as RunSetup;
