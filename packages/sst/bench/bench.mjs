@@ -11,7 +11,7 @@ import { once } from 'node:events';
 import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
-const SECTIONS = ['encode', 'scan', 'get', 'filter', 'size', 'cold'];
+const SECTIONS = ['encode', 'codec', 'scan', 'get', 'filter', 'size', 'cold'];
 
 if (process.argv[2] === '--section') {
   const { run } = await import(`./sections/${process.argv[3]}.mjs`);
