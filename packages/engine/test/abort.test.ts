@@ -117,6 +117,25 @@ it('opening is given up while a backend does not answer, and creates nothing whe
   expect(await contentsOf(backends)).toEqual({});
 });
 
+it('every read of an opening hears of its abort, whether the store is there or not', async () => {
+  const backends = newBackends();
+  const options = { compaction: 'manual', tuning: { threads: 0, tailEdits: 0 } } as const;
+  for (const read of ['sst/', 'checkpoint/']) {
+    const signals = new Map<string, AbortSignal | undefined>();
+    const objects = hookedObjects(backends.objects, (_, key, signal) => signals.set(key, signal));
+    const registers = hookedRegisters(backends.registers, (call, keys, _, signal) => {
+      if (call === 'read') signals.set(keys.join(), signal);
+    });
+    const stop = new AbortController();
+    const store = await open('memory:', { ...options, objects, registers, signal: stop.signal });
+    stop.abort();
+    expect([...signals.keys()].join(' ')).toContain(read);
+    expect([...signals].filter(([, signal]) => signal?.aborted !== true)).toEqual([]);
+    await store.put('k', 'v');
+    await store.close();
+  }
+});
+
 it('the signal of opening means nothing to a store that is open', async () => {
   const stop = new AbortController();
   const store = await open('memory:', { signal: stop.signal });

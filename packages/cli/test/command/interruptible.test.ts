@@ -42,6 +42,7 @@ test('commands that take long end by a signal with its code, and leave nothing h
       ['verify'],
       ['compact'],
       ['gc'],
+      ['truncate', '1'],
     ]) {
       const listeners = process.listenerCount('SIGTERM');
       const ended = await interrupted([...parameters, '--url', url]);

@@ -2,7 +2,9 @@
  * A pool of threads that execute merges beside the caller's.
  *
  * A job whose operator, filter or collectors are functions cannot leave its thread, and a small one need not: they run here, in
- * slices. So does one of a few megabytes while no thread is ready: writers may be waiting for it. A worker that dies, of a user's function or for want of memory, fails its merges and is replaced by the next. Where no thread
+ * slices. So does one of a few megabytes while no thread is ready: writers may be waiting for it.
+ *
+ * A worker that dies, of a user's function or for want of memory, fails its merges and is replaced by the next. Where no thread
  * comes up at all, as in a bundle, everything runs here: the process is warned once.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';

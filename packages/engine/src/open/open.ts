@@ -136,10 +136,10 @@ async function openOn(
   let found = known;
   if (found === undefined) {
     await reached;
-    await refuseFilesOfOthers(backends);
+    await refuseFilesOfOthers(backends, options.signal);
     throwIfAborted(options.signal);
     const id = await createStore({ registers, ids, random }, options);
-    found = await readStore(backends);
+    found = await readStore(backends, options.signal);
     if (found === undefined)
       throw new ClorthoError('CLORTHO_UNAVAILABLE', `the store was not created: at=${objects.name}`);
     if (options.create === 'new' && found.record.id !== id)
@@ -150,7 +150,8 @@ async function openOn(
   const manifest: ManifestContext = { objects, registers, clock, random, ids, tailEditsMax };
   const catalog = await Catalog.of(registers, objects.name, found.record, options.families ?? {});
   // The heads are read first: nothing is added to a store that cannot be opened.
-  const [keeper] = await Promise.all([ViewKeeper.open(manifest, found.record.id, found.map), reached]);
+  const viewed = ViewKeeper.open(manifest, found.record.id, found.map, options.signal);
+  const [keeper] = await Promise.all([viewed, reached]);
   throwIfAborted(options.signal);
   if (options.readOnly !== true) {
     await catalog.ensure(options.families ?? {});
@@ -171,7 +172,10 @@ async function openOn(
   });
 }
 
-async function readStore(backends: Backends, signal?: AbortSignal): Promise<FoundStore | undefined> {
+async function readStore(
+  backends: Backends,
+  signal: AbortSignal | undefined,
+): Promise<FoundStore | undefined> {
   const at = backends.registers.name;
   const [store, map] = await readBoth(backends, [STORE_KEY, SHARD_MAP_KEY], signal);
   if (store === undefined) {
@@ -188,13 +192,13 @@ async function readStore(backends: Backends, signal?: AbortSignal): Promise<Foun
  * Throws if a store has files here and its registers elsewhere: whoever forgot to name them would find an empty store, whose garbage
  * collection deletes the files of the other one.
  */
-async function refuseFilesOfOthers(backends: Backends): Promise<void> {
+async function refuseFilesOfOthers(backends: Backends, signal: AbortSignal | undefined): Promise<void> {
   const { objects, registers } = backends;
   const isEmpty = async (folder: string): Promise<boolean> =>
-    (await objects.list(folder)[Symbol.asyncIterator]().next()).done === true;
+    (await objects.list(folder, { signal })[Symbol.asyncIterator]().next()).done === true;
   if ((await isEmpty('sst/')) && (await isEmpty('checkpoint/'))) return;
   // Another process may have created the store meanwhile, and written to it.
-  if ((await readStore(backends)) !== undefined) return;
+  if ((await readStore(backends, signal)) !== undefined) return;
   const facts = `at=${objects.name} registers=${registers.name}`;
   throw new ClorthoError(
     'CLORTHO_INVALID',

@@ -54,8 +54,13 @@ export class ViewKeeper {
   #waiting: Promise<StoreView> | undefined;
 
   /** Reads the first view. */
-  static async open(context: ManifestContext, store: string, map: ShardMap): Promise<ViewKeeper> {
-    return new ViewKeeper(context, store, await readNewest(context, store, { map, shards: [] }));
+  static async open(
+    context: ManifestContext,
+    store: string,
+    map: ShardMap,
+    signal?: AbortSignal,
+  ): Promise<ViewKeeper> {
+    return new ViewKeeper(context, store, await readNewest(context, store, { map, shards: [] }, signal));
   }
 
   private constructor(context: ManifestContext, store: string, view: StoreView) {
@@ -180,21 +185,22 @@ async function readNewest(
   context: ManifestContext,
   store: string,
   { map: knownMap, shards: known }: StoreView,
+  signal?: AbortSignal,
 ): Promise<StoreView> {
   let map = knownMap;
   for (let tries = 0; ; tries += 1) {
-    const registers = await context.registers.read(map.shards.map(headKey));
+    const registers = await context.registers.read(map.shards.map(headKey), { signal });
     try {
-      const shards = await statesOf(context, store, map, registers, known);
+      const shards = await statesOf(context, store, map, registers, known, signal);
       if (shards.every(({ head }) => head.state === 'open')) return { map, shards };
       throw new ClorthoError('CLORTHO_CORRUPT', 'the shard map names a sealed shard');
     } catch (error) {
       if (error instanceof WentBack) throw error;
       if (tries >= RELOADS_MAX || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
-      const again = await context.registers.read(map.shards.map(headKey));
+      const again = await context.registers.read(map.shards.map(headKey), { signal });
       const haveMoved = again.some((register, index) => register?.version !== registers[index]?.version);
       // A sealed shard keeps its head and loses its checkpoints: what it had is in the shards of the newest map.
-      const newest = (await readMap(context, store)).map;
+      const newest = (await readMap(context, store, signal)).map;
       // A split makes shards with higher numbers, and none comes back.
       const [highest, known] = [Math.max(...newest.shards), Math.max(...map.shards)];
       if (highest < known) throw new WentBack(`shards=${highest} known=${known}`);
@@ -210,6 +216,7 @@ async function statesOf(
   { shards }: ShardMap,
   registers: readonly (Register | undefined)[],
   known: readonly ShardState[],
+  signal: AbortSignal | undefined,
 ): Promise<ShardState[]> {
   const byNumber = new Map(known.map((state) => [state.head.shard, state]));
   return Promise.all(
@@ -225,13 +232,18 @@ async function statesOf(
       if (register.version === state?.head.version) return state;
       if (state !== undefined && register.version < state.head.version)
         throw new WentBack(`shard=${shard} version=${register.version} known=${state.head.version}`);
-      return loadState(context.objects, { store, shard, version: register.version }, register.value, state);
+      const expected = { store, shard, version: register.version };
+      return loadState(context.objects, expected, register.value, state, signal);
     }),
   );
 }
 
-async function readMap({ registers }: ManifestContext, store: string): Promise<VersionedShardMap> {
-  const [register] = await registers.read([SHARD_MAP_KEY]);
+async function readMap(
+  { registers }: ManifestContext,
+  store: string,
+  signal?: AbortSignal,
+): Promise<VersionedShardMap> {
+  const [register] = await registers.read([SHARD_MAP_KEY], { signal });
   if (register === undefined) {
     throw new ClorthoError('CLORTHO_CORRUPT', `the store has no shard map: at=${registers.name}`);
   }

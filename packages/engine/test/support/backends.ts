@@ -67,6 +67,7 @@ export type RegisterHook = (
   call: 'read' | 'swap' | 'list',
   keys: readonly string[],
   when: 'before' | 'after',
+  signal?: AbortSignal,
 ) => unknown;
 
 /** Returns the register store with `hook` around it. */
@@ -76,20 +77,20 @@ export function hookedRegisters(inner: RegisterStore, hook: RegisterHook): Regis
     supports: inner.supports,
     counters: inner.counters,
     async read(keys, options) {
-      await hook('read', keys, 'before');
+      await hook('read', keys, 'before', options?.signal);
       const found = await inner.read(keys, options);
-      await hook('read', keys, 'after');
+      await hook('read', keys, 'after', options?.signal);
       return found;
     },
     async compareAndSwap(changes, options) {
       const keys = changes.map(({ key }) => key);
-      await hook('swap', keys, 'before');
+      await hook('swap', keys, 'before', options?.signal);
       const result = await inner.compareAndSwap(changes, options);
-      await hook('swap', keys, 'after');
+      await hook('swap', keys, 'after', options?.signal);
       return result;
     },
     async *list(prefix, options) {
-      await hook('list', [prefix], 'before');
+      await hook('list', [prefix], 'before', options?.signal);
       yield* inner.list(prefix, options);
     },
     close: () => inner.close(),
