@@ -84,17 +84,11 @@ export class Succession {
 
   /** Decodes what is wanted of those that were committed; no more of it when `signal` aborts. */
   async complete(committed: readonly FileEntry[], signal: AbortSignal): Promise<void> {
-    const pace = new Pace(this.#clock, 1, SLICE_MS);
-    for (const { file, sst, bytes, wanted } of this.#heirs) {
-      if (!committed.some(({ id }) => id === file.id)) continue;
-      for (const ordinal of wanted) {
-        // Another merge may have taken its place already.
-        if (signal.aborted || this.#tables.get(file) !== sst) break;
-        sst.warm(bytes, ordinal, ordinal + 1);
-        if (this.#wasIndexed && isWorthIndexing(file)) this.#tables.indexBlock(file, ordinal);
-        if (pace.isDue()) await pace.pause();
-      }
-    }
+    const heirs = this.#heirs.filter(({ file }) => committed.some(({ id }) => id === file.id));
+    await this.#forWanted(heirs, signal, ({ sst, bytes }, ordinal) => sst.warm(bytes, ordinal, ordinal + 1));
+    // Afterwards: reads wait for blocks, and not for the index.
+    const indexed = heirs.filter(({ file }) => this.#wasIndexed && isWorthIndexing(file));
+    await this.#forWanted(indexed, signal, ({ file }, ordinal) => this.#tables.indexBlock(file, ordinal));
   }
 
   /** Lets go of all bytes, and of the files that were not committed. */
@@ -103,6 +97,22 @@ export class Succession {
     for (const { release } of this.#heirs) release();
     this.#heirs = [];
     this.#tables.forget(this.#opened.filter(({ id }) => !committed.some((file) => file.id === id)));
+  }
+
+  async #forWanted(
+    heirs: readonly Heir[],
+    signal: AbortSignal,
+    use: (heir: Heir, ordinal: number) => void,
+  ): Promise<void> {
+    const pace = new Pace(this.#clock, 1, SLICE_MS);
+    for (const heir of heirs) {
+      for (const ordinal of heir.wanted) {
+        // Another merge may have taken its place already.
+        if (signal.aborted || this.#tables.get(heir.file) !== heir.sst) break;
+        use(heir, ordinal);
+        if (pace.isDue()) await pace.pause();
+      }
+    }
   }
 
   async #wantedOf(sst: Sst, blocks: number): Promise<readonly number[]> {
