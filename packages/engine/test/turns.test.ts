@@ -1,7 +1,10 @@
 /** Reads that memory answers, one after the other without end: everything else gets its turn. */
+import { randomBytes } from 'node:crypto';
 import { type Clock, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { open, type Scan, type Store } from '../src/index.ts';
+import { codeOf, text } from './support/answers.ts';
+import { newBackends } from './support/backends.ts';
 import { countTurns } from './support/turns.ts';
 
 const TURN_MS_MAX = 5000;
@@ -69,6 +72,68 @@ describe('the event loop turns beside', () => {
     await Promise.all(Array.from({ length: 100 }, () => count(store.scan({ limit: 40 }))));
     counter.stop();
     expect(counter.turns).toBeGreaterThan(25);
+    await store.close();
+  });
+
+  it('many gets at the same time, which go on in their order, a few in each turn', async () => {
+    let now = 0;
+    const store = await newStore({ ...systemClock, monotonic: () => (now += 0.4) });
+    const counter = countTurns();
+    const answered: number[] = [];
+    const inTurn = new Map<number, number>();
+    await Promise.all(
+      many.map(async (key, row) => {
+        answered.push(Number(text(await store.get(key))) === row ? row : -1);
+        inTurn.set(counter.turns, (inTurn.get(counter.turns) ?? 0) + 1);
+      }),
+    );
+    counter.stop();
+    expect(answered).toEqual(many.map((_, row) => row));
+    expect(Math.max(...inTurn.values())).toBeLessThan(200);
+    await store.close();
+  });
+
+  it('gets that are given up while they wait for others, who go on', async () => {
+    let now = 0;
+    const store = await newStore({ ...systemClock, monotonic: () => (now += 0.4) });
+    const stop = new AbortController();
+    const codes = many.map((key, row) =>
+      codeOf(() => store.get(key, row % 2 === 0 ? { signal: stop.signal } : {})),
+    );
+    stop.abort();
+    expect((await Promise.all(codes)).slice(-2)).toEqual(['CLORTHO_ABORTED', 'none']);
+    await store.close();
+  });
+
+  it('a get of some hundred keys that memory answers, but slowly', async () => {
+    let now = 0;
+    const store = await newStore({ ...systemClock, monotonic: () => (now += 0.4) });
+    await systemClock.sleep(1);
+    const counter = countTurns();
+    const values = await store.getMany(many.slice(0, 500));
+    counter.stop();
+    expect(values.map(text)).toEqual(many.slice(0, 500).map((_, row) => `${row}`));
+    expect(counter.turns).toBeGreaterThan(2);
+    await store.close();
+  });
+
+  it('the loads of keys, each in a block of its own', async () => {
+    let now = 0;
+    const clock = { ...systemClock, monotonic: () => (now += 0.02) };
+    const options = {
+      ...newBackends(),
+      compaction: 'manual',
+      tuning: { threads: 0, blockBytes: 1024 },
+    } as const;
+    const keys = Array.from({ length: 640 }, (_, row) => keyOf(row));
+    const writer = await open('memory:', options);
+    await writer.write(keys.map((key) => ({ type: 'put', key, value: randomBytes(2000) })));
+    await writer.close();
+    const store = await open('memory:', { ...options, clock });
+    const counter = countTurns();
+    await store.getMany(keys);
+    counter.stop();
+    expect(counter.turns).toBeGreaterThan(3);
     await store.close();
   });
 

@@ -42,6 +42,7 @@ import { checkReadNames } from '../input/known-options.ts';
 import { keyIntervalOf } from '../input/range.ts';
 import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
+import { Pace } from '../pace.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
@@ -110,6 +111,8 @@ export const NO_OPTIONS: ReadOptions = Object.freeze({});
 
 /** More keys of one `getMany` are looked up with pauses for the rest of the process. */
 const KEYS_AT_ONCE_MAX = 1000;
+/** So are fewer that take long, which shows after so many: in files that were just written, each may have a block to decode. */
+const KEYS_PER_LOOK = 16;
 /** Until so many keys in a row were known, what a lookup begins with is fetched beside what is known: three waits for memory become one. */
 const KNOWN_IN_A_ROW = 4;
 
@@ -241,7 +244,8 @@ export class Reader {
     throwIfAborted(options.signal);
     const family = this.#context.family(options.family);
     checkKeys(keys);
-    const turn = this.#context.turns.wait(keys.length);
+    const { turns, clock } = this.#context;
+    const turn = turns.wait(keys.length);
     if (turn !== undefined || keys.length > KEYS_AT_ONCE_MAX)
       return this.#loadMany(new KeyList(keys), family, ownedRead(options), turn);
     const all = keys.map((key) => keyBytes(key));
@@ -249,9 +253,11 @@ export class Reader {
     if (start === undefined) return this.#loadMany(new KeyList(all), family, ownedRead(options));
     const values = new Array<OwnBytes | undefined>(all.length);
     const now = this.#nowOf(family);
+    const pace = new Pace(clock, KEYS_PER_LOOK);
     for (const [index, key] of all.entries()) {
       const found = this.#peekAt(stateOf(start.view, key), family, key, start.timestamp, now);
-      if (found === NOT_RESIDENT) return this.#loadMany(new KeyList(all), family, ownedRead(options));
+      if (found === NOT_RESIDENT || pace.isDue())
+        return this.#loadMany(new KeyList(all), family, ownedRead(options), turns.goOn(all.length));
       values[index] = found;
     }
     return values;

@@ -5,6 +5,9 @@
  *     get get get … get │ get: over, waits ─┐         others run         ┌─ get get …
  *     0              1 ms                   └── the next turn of the loop ┘
  *
+ * Calls that wait go on in the order in which they came, some at a time and while the turn lasts: thousands may have come at once, and each may
+ * have a block to decode.
+ *
  * The first call of a turn also finds out whether what is read was to be refreshed long ago.
  */
 import type { Clock } from '@clortho/base';
@@ -24,6 +27,9 @@ export class Turns {
   #turn: Promise<void> | undefined;
   #began = 0;
   #refreshed: Promise<void> | undefined;
+  /** What the calls that came last wait for, and how many keys they have. */
+  #last: Promise<void> | undefined;
+  #lastKeys = 0;
 
   /**
    * Creates it for the event loop that a clock stands for. `overdue` is asked once in every turn with a read: it returns what has to be
@@ -43,7 +49,8 @@ export class Turns {
   /** Counts a call for so many keys. Returns what it has to wait for before it is made, `undefined` as long as the turn lasts. */
   wait(keys: number): Promise<void> | undefined {
     const turn = this.goOn(keys);
-    return this.#keys < KEYS_PER_LOOK ? undefined : (this.#refreshed ?? turn);
+    if (this.#keys < KEYS_PER_LOOK) return undefined;
+    return this.#refreshed ?? (turn && this.#queue(turn, keys));
   }
 
   /** As {@link Turns.wait}, for more keys of a call that has begun: what it reads is not refreshed any more. */
@@ -57,6 +64,21 @@ export class Turns {
     // Where one call waits, so do all that follow.
     this.#keys = isOver || this.#refreshed !== undefined ? KEYS_PER_LOOK : 0;
     return isOver ? this.#turn : undefined;
+  }
+
+  /** Returns what a call waits for behind those that wait already. */
+  #queue(turn: Promise<void>, keys: number): Promise<void> {
+    if (this.#last === undefined || this.#lastKeys >= KEYS_PER_LOOK) {
+      const last = this.#last?.then(() => this.goOn(KEYS_PER_LOOK)) ?? turn;
+      const end = (): void => {
+        if (this.#last === last) this.#last = undefined;
+      };
+      last.then(end, end);
+      this.#last = last;
+      this.#lastKeys = 0;
+    }
+    this.#lastKeys += Math.max(1, keys);
+    return this.#last;
   }
 
   #begin(): void {
