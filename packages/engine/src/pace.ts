@@ -4,7 +4,7 @@
  * Promises that are settled at once never leave the current turn of the event loop, so a loop over them starves
  * timers, sockets and worker threads although it awaits on every step.
  */
-import type { Clock } from '@clortho/base';
+import type { Clock, Steps } from '@clortho/base';
 
 /** The longest such stretch in milliseconds, unless told otherwise. */
 const SLICE_MS = 4;
@@ -25,10 +25,11 @@ export class Pace {
     this.#started = clock.monotonic();
   }
 
-  /** Counts a step; tells whether {@link Pace.pause} is due. */
-  isDue(): boolean {
-    this.#steps += 1;
-    if (this.#steps % this.#stepsPerLook !== 0) return false;
+  /** Counts so many steps; tells whether {@link Pace.pause} is due. */
+  isDue(steps = 1): boolean {
+    this.#steps += steps;
+    if (this.#steps < this.#stepsPerLook) return false;
+    this.#steps = 0;
     return this.#clock.monotonic() - this.#started > this.#sliceMs;
   }
 
@@ -36,6 +37,20 @@ export class Pace {
   async pause(): Promise<void> {
     await this.#clock.sleep(0);
     this.#started = this.#clock.monotonic();
+  }
+
+  /** Counts a step; returns the pause, if one is due. */
+  step(): Promise<void> | undefined {
+    return this.isDue() ? this.pause() : undefined;
+  }
+
+  /** Runs all steps, with the pauses that are due, and returns what they come to. */
+  async run<T>(steps: Steps<T>): Promise<T> {
+    for (;;) {
+      const step = steps.next();
+      if (step.done === true) return step.value;
+      if (this.isDue()) await this.pause();
+    }
   }
 }
 

@@ -338,8 +338,8 @@ export class Store {
     this.#check();
     checkNames(options, 'warm');
     const family = this.#parts.catalog.byName(options.family);
-    const { source } = this.#readerContext;
-    const context = { source, tables: this.#tables, files: this.#files };
+    const { source, clock } = this.#readerContext;
+    const context = { source, clock, tables: this.#tables, files: this.#files };
     return warmRange(context, family, keyIntervalOf(ownedRange(options)), options);
   }
 

@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { type Clock, systemClock } from '@clortho/base';
 import type { RegisterStore } from '@clortho/registers';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
@@ -111,6 +112,38 @@ describe('close', () => {
       expect(clock.pending).toBe(0);
       expect(await codeOf(() => store.close())).toBe('CLORTHO_UNAVAILABLE');
     }
+  });
+
+  it('does not call a write uncommitted whose large file is still being taken into memory', async () => {
+    const backends = newBackends();
+    const gate = newGate();
+    let isSwapped = false;
+    let now = 0;
+    const clock: Clock = {
+      ...systemClock,
+      monotonic: () => (now += 5),
+      sleep: (ms, signal) => (isSwapped && ms === 0 ? gate.wait() : systemClock.sleep(ms, signal)),
+    };
+    const registers = hookedRegisters(backends.registers, (call, keys, when) => {
+      isSwapped ||=
+        call === 'swap' && when === 'after' && keys.length === 1 && keys[0]?.endsWith('/head') === true;
+    });
+    const store = await open('memory:', {
+      ...quiet,
+      ...backends,
+      registers,
+      clock,
+      tableBytes: 1024,
+      closeMsMax: 10,
+    });
+    const write = codeOf(() => store.put('k', 'v'));
+    await gate.reached;
+    expect(await codeOf(() => store.close())).toBe('CLORTHO_UNAVAILABLE');
+    expect(await write).toBe('CLORTHO_OUTCOME_UNKNOWN');
+    gate.open();
+    const again = await open('memory:', { ...quiet, ...backends });
+    expect(text(await again.get('k'))).toBe('v');
+    await again.close();
   });
 
   it('ends a write that was being committed when its signal fired, too', async () => {

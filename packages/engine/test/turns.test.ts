@@ -11,6 +11,21 @@ const TURN_MS_MAX = 5000;
 
 const keyOf = (row: number): string => `key/${String(row).padStart(6, '0')}`;
 
+/** Returns a clock on which so many milliseconds pass whenever it is read. */
+function hastyClock(stepMs = 0.4): Clock {
+  let now = 0;
+  return { ...systemClock, monotonic: () => (now += stepMs) };
+}
+
+/** Returns how often the event loop turns during some work, which begins with a turn of its own. */
+async function turnsOf(work: () => Promise<unknown>): Promise<number> {
+  await systemClock.sleep(1);
+  const counter = countTurns();
+  await work();
+  counter.stop();
+  return counter.turns;
+}
+
 async function newStore(clock: Clock = systemClock): Promise<Store> {
   const store = await open('memory:', { clock, compaction: 'manual', tuning: { threads: 0 } });
   await store.write(
@@ -66,8 +81,7 @@ describe('the event loop turns beside', () => {
   }
 
   it('many scans at the same time, of which only a few go on in each turn', async () => {
-    let now = 0;
-    const store = await newStore({ ...systemClock, monotonic: () => (now += 0.4) });
+    const store = await newStore(hastyClock());
     const counter = countTurns();
     await Promise.all(Array.from({ length: 100 }, () => count(store.scan({ limit: 40 }))));
     counter.stop();
@@ -76,8 +90,7 @@ describe('the event loop turns beside', () => {
   });
 
   it('many gets at the same time, which go on in their order, a few in each turn', async () => {
-    let now = 0;
-    const store = await newStore({ ...systemClock, monotonic: () => (now += 0.4) });
+    const store = await newStore(hastyClock());
     const counter = countTurns();
     const answered: number[] = [];
     const inTurn = new Map<number, number>();
@@ -94,8 +107,7 @@ describe('the event loop turns beside', () => {
   });
 
   it('gets that are given up while they wait for others, who go on', async () => {
-    let now = 0;
-    const store = await newStore({ ...systemClock, monotonic: () => (now += 0.4) });
+    const store = await newStore(hastyClock());
     const stop = new AbortController();
     const codes = many.map((key, row) =>
       codeOf(() => store.get(key, row % 2 === 0 ? { signal: stop.signal } : {})),
@@ -106,8 +118,7 @@ describe('the event loop turns beside', () => {
   });
 
   it('a get of some hundred keys that memory answers, but slowly', async () => {
-    let now = 0;
-    const store = await newStore({ ...systemClock, monotonic: () => (now += 0.4) });
+    const store = await newStore(hastyClock());
     await systemClock.sleep(1);
     const counter = countTurns();
     const values = await store.getMany(many.slice(0, 500));
@@ -118,8 +129,6 @@ describe('the event loop turns beside', () => {
   });
 
   it('the loads of keys, each in a block of its own', async () => {
-    let now = 0;
-    const clock = { ...systemClock, monotonic: () => (now += 0.02) };
     const options = {
       ...newBackends(),
       compaction: 'manual',
@@ -129,11 +138,44 @@ describe('the event loop turns beside', () => {
     const writer = await open('memory:', options);
     await writer.write(keys.map((key) => ({ type: 'put', key, value: randomBytes(2000) })));
     await writer.close();
-    const store = await open('memory:', { ...options, clock });
-    const counter = countTurns();
-    await store.getMany(keys);
-    counter.stop();
-    expect(counter.turns).toBeGreaterThan(3);
+    const store = await open('memory:', { ...options, clock: hastyClock(0.02) });
+    expect(await turnsOf(() => store.getMany(keys))).toBeGreaterThan(3);
+    await store.close();
+  });
+
+  it('gets of a few large values', async () => {
+    const store = await newStore(hastyClock());
+    const keys = many.slice(0, 15);
+    await store.write(keys.map((key) => ({ type: 'put', key, value: randomBytes(40_000) })));
+    const oneByOne = async (): Promise<void> => {
+      for (const key of keys) await store.get(key);
+    };
+    expect(await turnsOf(oneByOne)).toBeGreaterThan(2);
+    expect(await turnsOf(() => store.getMany(keys))).toBeGreaterThan(0);
+    await store.close();
+  });
+
+  it('many gets that waited for one refresh', async () => {
+    const store = await newStore(hastyClock());
+    const latest = () => Promise.all(many.map((key) => store.get(key, { atLeast: 'latest' })));
+    const plain = await turnsOf(() => Promise.all(many.map((key) => store.get(key))));
+    expect(await turnsOf(latest)).toBeGreaterThan(1.5 * plain);
+    await store.close();
+  });
+
+  it('warming and verifying, where no read has to wait', async () => {
+    const options = {
+      ...newBackends(),
+      compaction: 'manual',
+      tuning: { threads: 0, blockBytes: 1024 },
+    } as const;
+    const writer = await open('memory:', options);
+    await writer.write(many.slice(0, 500).map((key) => ({ type: 'put', key, value: randomBytes(2000) })));
+    await writer.close();
+    const store = await open('memory:', { ...options, clock: hastyClock() });
+    expect(await turnsOf(() => store.warm())).toBeGreaterThan(30);
+    // Once for the blocks, once for their rows.
+    expect(await turnsOf(() => store.verify())).toBeGreaterThan(70);
     await store.close();
   });
 

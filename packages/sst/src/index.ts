@@ -39,6 +39,7 @@ export {
   type SupersededRow,
 } from './merge/block-merge.ts';
 export type { BlockCache } from './reader/block-cache.ts';
+export type { OnProgress } from './reader/block-reader.ts';
 export type { SstCursorOptions } from './reader/cursor-options.ts';
 export { fileSource } from './reader/file-source.ts';
 export { FoundRow } from './reader/found-row.ts';
@@ -62,7 +63,7 @@ export {
   type RowPosition,
   type Step,
 } from './row.ts';
-export { sortKeySlices, sortKeys } from './sort/sort-keys.ts';
+export { sortKeySlices, sortKeySlicesInSteps, sortKeys } from './sort/sort-keys.ts';
 export type { SstSummary } from './summary.ts';
 export { BlockEncoder, type BlockEncoderOptions, type RowSlices } from './writer/block-encoder.ts';
 export { encodeBatch } from './writer/encode-batch.ts';

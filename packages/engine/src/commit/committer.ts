@@ -345,7 +345,7 @@ export class Committer {
     if (group.length === 0) return undefined;
     this.#underway.add(group);
     try {
-      const files = await this.#encoder.encode(rowsOf(group, this.#context.keeper.view));
+      const files = await this.#encoder.encode(await this.#rowsOf(group, this.#context.keeper.view));
       this.#release(group);
       return files;
     } catch (error) {
@@ -359,6 +359,12 @@ export class Committer {
       for (const pending of group) pending.reject(error);
       return undefined;
     }
+  }
+
+  /** Returns the rows of a group for the shards of a view. Throws what a merge operator throws. */
+  #rowsOf(group: readonly Pending[], { map }: StoreView): Promise<readonly RowSet[]> {
+    const batches = group.map(({ batch }) => batch);
+    return new Pace(this.#clock, 1).run(reduceBatches(batches, map));
   }
 
   /** Gives up the room of batches that left the queue. */
@@ -402,7 +408,7 @@ export class Committer {
         for (const pending of left) pending.isSent = true;
         if (left.length < waiting.length) {
           waiting = left;
-          uploads = await this.#upload(await this.#encoder.encode(rowsOf(left, keeper.view)));
+          uploads = await this.#upload(await this.#encoder.encode(await this.#rowsOf(left, keeper.view)));
         }
         uploads = await this.#fit(waiting, uploads, keeper.view);
         const result = await this.#tryCommit(waiting, uploads, token);
@@ -436,7 +442,7 @@ export class Committer {
     const kept = uploads.filter(isInPlace);
     const isKept = ({ shard, family }: RowPlace): boolean =>
       kept.some(({ file: { place } }) => place.shard === shard && place.family === family);
-    const moved = kept.length === uploads.length ? [] : rowsOf(group, view);
+    const moved = kept.length === uploads.length ? [] : await this.#rowsOf(group, view);
     const added = await this.#upload(await this.#encoder.encode(moved.filter((set) => !isKept(set))));
     const all = [...kept, ...added];
     const carried = all.filter(({ entry }) => entry.content !== undefined).map(({ file }) => file);
@@ -497,12 +503,13 @@ export class Committer {
     this.#inSwap = group;
     try {
       if ((await swapHeads(manifest, prepared)) === 'lost') return undefined;
+      // This may take turns of the event loop, in which nobody must be told that nothing was committed.
+      await Promise.all(
+        uploads.map(({ file, entry }) => tables.adopt(fileWith(entry, { run: timestamp }), file.bytes)),
+      );
     } finally {
       this.#inSwap = [];
     }
-    await Promise.all(
-      uploads.map(({ file, entry }) => tables.adopt(fileWith(entry, { run: timestamp }), file.bytes)),
-    );
     const states = prepared.map(({ next }) => next);
     this.#tellReaders(uploads, timestamp, states);
     keeper.publish(states);
@@ -574,14 +581,6 @@ export class Committer {
       `the timestamp is not above what was committed or read: timestamp=${named} settled=${settled}`,
     );
   }
-}
-
-/** Returns the rows of a group for the shards of a view. Throws what a merge operator throws. */
-function rowsOf(group: readonly Pending[], view: StoreView): readonly RowSet[] {
-  return reduceBatches(
-    group.map(({ batch }) => batch),
-    view.map,
-  );
 }
 
 function stateAt(view: StoreView, shard: number): ShardState {

@@ -1,8 +1,8 @@
 /** From reduced row sets to the bytes of L0 SSTs, and the edit entries that place them. */
-import { type Clock, concatBytes, type Random } from '@clortho/base';
+import { type Clock, type Random } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { BlockEncoder, NEVER, type RowKind, SparePieces, SstWriter } from '@clortho/sst';
-import { Pace } from '../pace.ts';
+import { copyInTurns, Pace } from '../pace.ts';
 import { fileEntryOf } from './file-entry-of.ts';
 import type { ReducedRows, RowPlace, RowSet } from './reduce.ts';
 
@@ -16,8 +16,9 @@ const BYTES_PER_ROW = 24;
 const BYTES_PER_FILE = 4096;
 /** Fewer operations are appended one by one in less time than it takes to hand them to WebAssembly. */
 const BLOCK_ENCODER_ROWS_MIN = 32;
-/** How many rows are appended between two looks at the clock. */
+/** How many rows are appended between two looks at the clock, and about how many bytes. */
 const ROWS_PER_LOOK = 16;
+const BYTES_PER_LOOK = 256 * 1024;
 
 /** A file ready to be uploaded. */
 export interface EncodedRows {
@@ -86,8 +87,10 @@ export class RowEncoder {
       salt: this.#random.uint32(),
     });
     if (blocks === undefined) {
-      for (let row = 0; row < rows.order.length; row += ROWS_PER_LOOK) {
-        appendRows(writer, rows, row, Math.min(row + ROWS_PER_LOOK, rows.order.length));
+      const count = rows.order.length;
+      const step = Math.min(ROWS_PER_LOOK, Math.ceil((count * BYTES_PER_LOOK) / expectedBytes));
+      for (let row = 0; row < count; row += step) {
+        appendRows(writer, rows, row, Math.min(row + step, count));
         if (pace.isDue()) await pace.pause();
       }
     } else {
@@ -101,7 +104,7 @@ export class RowEncoder {
     const tree = { family: family.record.number, tier: 'delta', level: 0, run: 0, uniform: true } as const;
     return {
       place: { shard, family },
-      bytes: inOnePiece(writer.take(), spare),
+      bytes: await inOnePiece(writer.take(), spare, this.#clock),
       rows: rows.order.length <= HELD_ROWS_MAX && rangeDeletes.length === 0 ? rows : undefined,
       entry: (id) => fileEntryOf(summary, { id, ...tree }),
     };
@@ -134,10 +137,14 @@ function expectedOf({ columns, order }: ReducedRows): number {
 }
 
 /** Returns the bytes of a file in memory that has no room for more; that of `pieces` goes to `spare`. */
-function inOnePiece(pieces: readonly Uint8Array[], spare: SparePieces | undefined): Uint8Array {
+async function inOnePiece(
+  pieces: readonly Uint8Array[],
+  spare: SparePieces | undefined,
+  clock: Clock,
+): Promise<Uint8Array> {
   const [only] = pieces;
   if (only !== undefined && pieces.length === 1 && only.length === only.buffer.byteLength) return only;
-  const bytes = concatBytes(pieces);
+  const bytes = await copyInTurns(pieces, clock);
   if (spare !== undefined) for (const piece of pieces) spare.give(piece);
   return bytes;
 }

@@ -11,10 +11,10 @@
  *   it are dropped here, rows that came after it stay.
  * - Rows are numbers: their bytes stay where they were gathered.
  */
-import { compareBytes, compareSlices } from '@clortho/base';
+import { compareBytes, compareSlices, type Steps } from '@clortho/base';
 import { mergeValues, RangeDeleteIndex } from '@clortho/compaction';
 import type { ShardMap } from '@clortho/manifest';
-import { DELETE, MERGE, PUT, type RowKind, sortKeySlices } from '@clortho/sst';
+import { DELETE, MERGE, PUT, type RowKind, sortKeySlicesInSteps } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { ParsedBatch } from '../input/batch.ts';
 import type { RangeOperation } from '../input/family-operations.ts';
@@ -48,13 +48,16 @@ interface Bounds {
   readonly end: Uint8Array;
 }
 
-/** Returns the row sets of batches, by shard and family number. Empty ones are left out. */
-export function reduceBatches(batches: readonly ParsedBatch[], map: ShardMap): RowSet[] {
-  return gatherColumns(batches)
-    .flatMap((columns) => cutAtShards(reduceColumns(columns), map))
-    .sort(
-      (left, right) => left.shard - right.shard || left.family.record.number - right.family.record.number,
-    );
+/** So many operations are folded in one step. */
+const STEP_OPERATIONS = 4096;
+
+/** Comes to the row sets of batches, by shard and family number. Empty ones are left out. Throws what a merge operator throws. */
+export function* reduceBatches(batches: readonly ParsedBatch[], map: ShardMap): Steps<RowSet[]> {
+  const sets: RowSet[] = [];
+  for (const columns of gatherColumns(batches)) sets.push(...cutAtShards(yield* reduceColumns(columns), map));
+  return sets.sort(
+    (left, right) => left.shard - right.shard || left.family.record.number - right.family.record.number,
+  );
 }
 
 function cutAtShards(rows: ReducedRows, map: ShardMap): RowSet[] {
@@ -99,10 +102,10 @@ function clippedTo(position: number, { start, end }: RangeOperation, map: ShardM
 }
 
 /** Sorts the operations and folds those on the same key into one row; none if a range delete has the last word. */
-function reduceColumns(columns: Columns): ReducedRows {
+function* reduceColumns(columns: Columns): Steps<ReducedRows> {
   const { bytes, keyStarts, keyEnds, ranges } = columns;
   const ties = new Uint8Array(keyStarts.length);
-  const order = sortKeySlices(bytes, keyStarts, keyEnds, ties);
+  const order = yield* sortKeySlicesInSteps(bytes, keyStarts, keyEnds, ties);
   const kinds = new Uint8Array(order.length);
   const values = new Map<number, Uint8Array>();
   // In place of a time, each has the number of operations before it.
@@ -110,13 +113,30 @@ function reduceColumns(columns: Columns): ReducedRows {
     order.length === 0
       ? undefined
       : RangeDeleteIndex.of(ranges.map(({ start, end, before }) => ({ start, end, timestamp: before })));
-  let rows = 0;
-  for (let start = 0; start < order.length; ) {
+  const folding: Folding = { columns, order, kinds, values, ties, wipes, start: 0, rows: 0 };
+  for (foldSome(folding); folding.start < order.length; foldSome(folding)) yield;
+  const { rows } = folding;
+  return { columns, order: order.subarray(0, rows), kinds: kinds.subarray(0, rows), values };
+}
+
+/** Sorted operations, of which those before the position `start` have become the first `rows` rows. */
+interface Folding extends ReducedRows {
+  readonly values: Map<number, Uint8Array>;
+  readonly ties: Uint8Array;
+  readonly wipes: RangeDeleteIndex | undefined;
+  start: number;
+  rows: number;
+}
+
+function foldSome(folding: Folding): void {
+  const { columns, order, kinds, values, ties, wipes } = folding;
+  let { start, rows } = folding;
+  for (const stop = Math.min(order.length, start + STEP_OPERATIONS); start < stop; ) {
     const first = order[start] as number;
     let end = start + 1;
     while (end < order.length && ties[end] === 1 && hasSameKey(columns, first, order[end] as number))
       end += 1;
-    if (end === start + 1 && ranges.length === 0) {
+    if (end === start + 1 && wipes === undefined) {
       order[rows] = first;
       kinds[rows] = columns.kinds[first] as number;
       rows += 1;
@@ -131,7 +151,8 @@ function reduceColumns(columns: Columns): ReducedRows {
     }
     start = end;
   }
-  return { columns, order: order.subarray(0, rows), kinds: kinds.subarray(0, rows), values };
+  folding.start = start;
+  folding.rows = rows;
 }
 
 function hasSameKey({ bytes, keyStarts, keyEnds }: Columns, left: number, right: number): boolean {

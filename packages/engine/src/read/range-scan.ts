@@ -197,6 +197,8 @@ export class RangeScan {
           await this.#loading;
           this.#arrive();
         }
+        const queued = turns.queue(keys);
+        if (queued !== undefined) await queued;
         // Nothing may come in between: of many scans that wait, only as many go on as the turn has time for.
         for (let turn = turns.goOn(keys); turn !== undefined; turn = turns.goOn(keys)) await turn;
         throwIfAborted(signal);

@@ -56,7 +56,7 @@ import type { ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
 import { checkedAsOf, checkHorizon, latestTime, nowOf, timeOf, truncated } from './time-of-read.ts';
-import type { Turns } from './turns.ts';
+import { BYTES_PER_LOOK, type Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
 
 /** Where a reader gets its views from. */
@@ -256,7 +256,7 @@ export class Reader {
     const pace = new Pace(clock, KEYS_PER_LOOK);
     for (const [index, key] of all.entries()) {
       const found = this.#peekAt(stateOf(start.view, key), family, key, start.timestamp, now);
-      if (found === NOT_RESIDENT || pace.isDue())
+      if (found === NOT_RESIDENT || pace.isDue(stepsOf(found)))
         return this.#loadMany(new KeyList(all), family, ownedRead(options), turns.goOn(all.length));
       values[index] = found;
     }
@@ -327,12 +327,13 @@ export class Reader {
   }
 
   #peek(target: LookupTarget, key: Uint8Array, hash: Hash64): Peeked {
-    const { known } = this.#context;
+    const { known, turns } = this.#context;
     const writtenUpTo = known.writtenUpTo(target.files, hash);
     const isPlain = target.time.latest && isSteady(target.family);
     let value: Peeked = isPlain ? this.#peekPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
     if (value === NOT_RESIDENT) value = this.#peekVersions(target, key, hash, writtenUpTo);
     if (value === undefined) known.noteAbsent(target, key, hash);
+    else if (value !== NOT_RESIDENT) turns.noteValue(value.length);
     return value;
   }
 
@@ -371,7 +372,10 @@ export class Reader {
     family: Family,
     options: ReadOptions,
   ): Promise<OwnBytes | undefined> {
-    await abortable(turn, options.signal);
+    const { turns } = this.#context;
+    // Those before it may have had large values.
+    for (let next: Promise<void> | undefined = turn; next !== undefined; next = turns.goOn(1))
+      await abortable(next, options.signal);
     const found = this.#find(key, family, options);
     return found === NOT_RESIDENT ? this.#load(key, family, options) : found;
   }
@@ -469,7 +473,11 @@ export class Reader {
     const { source, turns } = this.#context;
     const { refreshed } = turns;
     if (refreshed !== undefined) await abortable(refreshed, options.signal);
-    return abortable(source.atLeast(options), options.signal);
+    const view = await abortable(source.atLeast(options), options.signal);
+    // All who waited for one refresh go on at once.
+    const turn = options.atLeast === undefined ? undefined : turns.queue(1);
+    if (turn !== undefined) await abortable(turn, options.signal);
+    return view;
   }
 
   /** Returns the view and time of a read; closes the time where it is not settled. */
@@ -507,6 +515,11 @@ export class Reader {
       }
     }
   }
+}
+
+/** Returns for how many keys a value counts. */
+function stepsOf(value: OwnBytes | undefined): number {
+  return value !== undefined && value.length >= BYTES_PER_LOOK ? KEYS_PER_LOOK : 1;
 }
 
 /** Returns options for a call that looks at them only later, when their caller may have changed them. */

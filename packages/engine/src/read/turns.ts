@@ -14,8 +14,10 @@ import type { Clock } from '@clortho/base';
 
 /** How long calls go on without a turn. A commit takes about ten, one after the other. */
 const TURN_MS = 1;
-/** The clock is read once per so many keys. */
+/** The clock is read once per so many keys, … */
 const KEYS_PER_LOOK = 32;
+/** … and after a value of so many bytes. */
+export const BYTES_PER_LOOK: number = 32 * 1024;
 
 /** See the module. */
 export class Turns {
@@ -48,9 +50,19 @@ export class Turns {
 
   /** Counts a call for so many keys. Returns what it has to wait for before it is made, `undefined` as long as the turn lasts. */
   wait(keys: number): Promise<void> | undefined {
+    const turn = this.queue(keys);
+    return this.#keys < KEYS_PER_LOOK ? undefined : (this.#refreshed ?? turn);
+  }
+
+  /** As {@link Turns.goOn}, behind all calls that wait already. */
+  queue(keys: number): Promise<void> | undefined {
     const turn = this.goOn(keys);
-    if (this.#keys < KEYS_PER_LOOK) return undefined;
-    return this.#refreshed ?? (turn && this.#queue(turn, keys));
+    return turn && this.#behindOthers(turn, keys);
+  }
+
+  /** Counts a value that was copied. */
+  noteValue(bytes: number): void {
+    if (bytes >= BYTES_PER_LOOK) this.#keys = KEYS_PER_LOOK;
   }
 
   /** As {@link Turns.wait}, for more keys of a call that has begun: what it reads is not refreshed any more. */
@@ -66,8 +78,7 @@ export class Turns {
     return isOver ? this.#turn : undefined;
   }
 
-  /** Returns what a call waits for behind those that wait already. */
-  #queue(turn: Promise<void>, keys: number): Promise<void> {
+  #behindOthers(turn: Promise<void>, keys: number): Promise<void> {
     if (this.#last === undefined || this.#lastKeys >= KEYS_PER_LOOK) {
       const last = this.#last?.then(() => this.goOn(KEYS_PER_LOOK)) ?? turn;
       const end = (): void => {

@@ -1,10 +1,11 @@
 /** One object against itself and against the entries that list it. */
-import { isClorthoError, throwIfAborted } from '@clortho/base';
+import { type Clock, isClorthoError, throwIfAborted } from '@clortho/base';
 import { horizonOf, NO_FILES, objectKey } from '@clortho/manifest';
 import type { ObjectStore } from '@clortho/object-store';
 import { DELETE, type RowKind, Sst } from '@clortho/sst';
 import type { HistoryEntry } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
+import { Pace } from '../pace.ts';
 import { holdsKey } from '../read/file-bounds.ts';
 import { readHistory } from '../read/read-history.ts';
 import { type StoreView, shardInterval } from '../view/store-view.ts';
@@ -20,6 +21,7 @@ export interface FileContext {
   readonly objects: ObjectStore;
   readonly tables: Tables;
   readonly view: StoreView;
+  readonly clock: Clock;
   family(number: number): Family | undefined;
 }
 
@@ -59,10 +61,11 @@ export async function verifyFile(
     return { findings, rows: 0, problems: undefined, isMissing: true };
   }
   let sst: Sst;
+  const pace = new Pace(context.clock, 1);
   const collectors = family?.collectors ?? [];
   try {
     sst = Sst.openBytes(bytes, { name: at, timestamp: 0, collectors: storedCollectors(collectors) });
-    await sst.verify(signal);
+    await sst.verify(signal, () => pace.step());
   } catch (error) {
     if (!isDamage(error)) throw error;
     report('damaged', error.message);
@@ -75,11 +78,8 @@ export async function verifyFile(
   throwIfAborted(signal);
   const live = listed.filter((one) => one.isLive);
   const showing = live.length === 0 ? listed : live;
-  const problems = verifyRows(sst, {
-    tier: entry.tier,
-    collectors,
-    isShown: (key) => showing.some((one) => holdsKey(one.entry, key)),
-  });
+  const isShown = (key: Uint8Array): boolean => showing.some((one) => holdsKey(one.entry, key));
+  const problems = await pace.run(verifyRows(sst, { tier: entry.tier, collectors, isShown }));
   if (problems.order !== undefined) report('order', problems.order);
   for (const name of problems.statistics) report('statistics', `the rows say otherwise: name=${name}`);
   const lost = family === undefined ? [] : await lostRows(context, live, family, problems.hidden, signal);

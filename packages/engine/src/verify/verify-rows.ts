@@ -2,7 +2,7 @@
  * One pass over the rows of a sound file: what the manifest hides of them, whether they lie as their tier promises, and
  * whether they were summed up rightly.
  */
-import { compareBytes, copyBytes, equalBytes } from '@clortho/base';
+import { compareBytes, copyBytes, equalBytes, type Steps } from '@clortho/base';
 import type { Collector, CollectorDefinition, RowKind, RowPosition, Sst } from '@clortho/sst';
 import { NEVER, PUT, ROW } from '@clortho/sst';
 
@@ -37,8 +37,8 @@ export interface RowProblems {
 /** How many hidden rows of a file are looked into: damage shows in the first ones. */
 const HIDDEN_MAX = 1000;
 
-/** Looks at all rows of a file whose blocks are in memory, opened with {@link storedCollectors}. */
-export function verifyRows(sst: Sst, { tier, isShown, collectors }: RowExpectations): RowProblems {
+/** Looks at all rows of a file whose blocks are in memory, opened with {@link storedCollectors}: a block in each step. */
+export function* verifyRows(sst: Sst, { tier, isShown, collectors }: RowExpectations): Steps<RowProblems> {
   const hidden: HiddenRow[] = [];
   const order = new TierOrder(tier);
   const sums = collectors.map((definition) => new CollectorCheck(definition, sst));
@@ -60,6 +60,7 @@ export function verifyRows(sst: Sst, { tier, isShown, collectors }: RowExpectati
       step = cursor.next();
     }
     for (const sum of sums) sum.finishBlock(block.statistics[sum.name]);
+    yield;
   }
   cursor.release();
   for (const sum of sums) sum.finishFile();

@@ -36,6 +36,7 @@ export async function verifyStore(
     objects: manifest.objects,
     tables: context.tables,
     view: context.keeper.view,
+    clock: manifest.clock,
     family: (number) => catalog.byNumber(number),
   };
   const shown = new Map<FileEntry, readonly [Uint8Array, Uint8Array]>();

@@ -10,7 +10,7 @@ import { type Clock, copyBytes } from '@clortho/base';
 import { type BlockCache, blockCache } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
-import { copyInTurns } from '../pace.ts';
+import { copyInTurns, Pace } from '../pace.ts';
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, TAIL_WEIGHT } from './open-file.ts';
 import type { MergeRead, StoredFile, StoredFiles } from './stored-files.ts';
@@ -134,13 +134,18 @@ export class Tables {
 
   /**
    * Takes in a file that was just written, so that it is read from memory: a small one whole, whose blocks are
-   * decoded when they are asked for, a large one with all its blocks. All of it goes to disk as well, if there is a cache.
+   * decoded when they are asked for, a large one with all its blocks, in turns. All of it goes to disk as well, if there is a cache.
    * `bytes` must not change afterwards, and may be empty once the file is forgotten.
    */
   async adopt(file: FileEntry, bytes: Uint8Array): Promise<void> {
     if (this.#keepWhole(file, bytes, this.#context.files.keep(file, bytes))) return;
     const { sst, release } = await this.openWritten(file, bytes);
-    sst.warm(bytes);
+    const pace = new Pace(this.#context.clock, 1);
+    // A merge may have taken its place meanwhile.
+    for (let ordinal = 0; ordinal < file.blocks && this.#numbers.has(file.id); ordinal += 1) {
+      sst.warm(bytes, ordinal, ordinal + 1);
+      if (pace.isDue()) await pace.pause();
+    }
     release();
   }
 

@@ -9,6 +9,7 @@
  * - Files that vanish meanwhile are looked up again in a newer view, like those of a read.
  */
 import {
+  type Clock,
   compareBytes,
   intersectIntervals,
   isEmptyInterval,
@@ -19,6 +20,7 @@ import { type FileEntry, NO_FILES } from '@clortho/manifest';
 import type { WarmOptions, WarmResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
+import { Pace } from '../pace.ts';
 import { overlaps } from '../read/file-bounds.ts';
 import type { ViewSource } from '../read/reader.ts';
 import { type StoreView, shardInterval } from './store-view.ts';
@@ -30,6 +32,7 @@ export interface WarmContext {
   readonly source: ViewSource;
   readonly tables: Tables;
   readonly files: StoredFiles;
+  readonly clock: Clock;
 }
 
 /** How many files are read at the same time, each a stretch at a time. */
@@ -47,6 +50,7 @@ export async function warmRange(
   { signal, onProgress }: Pick<WarmOptions, 'signal' | 'onProgress'>,
 ): Promise<WarmResult> {
   const { source, tables, files } = context;
+  const pace = new Pace(context.clock, 1);
   const onDisk = files.diskRoom > 0;
   let room = onDisk ? files.diskRoom : tables.blockRoom;
   const claim = (bytes: number): boolean => {
@@ -70,7 +74,7 @@ export async function warmRange(
   const bringToMemory = async (file: FileEntry): Promise<number> => {
     if (!tables.hasRoomFor(file)) return 0;
     const sst = await tables.open(file);
-    return room > 0 ? sst.load(interval.start, interval.end, claim, signal) : 0;
+    return room > 0 ? sst.load(interval.start, interval.end, claim, signal, () => pace.step()) : 0;
   };
 
   const done = new Set<string>();

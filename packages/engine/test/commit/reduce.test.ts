@@ -1,5 +1,5 @@
 /** A group of batches, reduced to one row per key, against applying its operations one after the other. */
-import { concatBytes, decodeUtf8, encodeUtf8 } from '@clortho/base';
+import { allSteps, concatBytes, decodeUtf8, encodeUtf8 } from '@clortho/base';
 import { newShardMap } from '@clortho/manifest';
 import { DELETE, MERGE, PUT } from '@clortho/sst';
 import fc from 'fast-check';
@@ -103,9 +103,11 @@ describe('reducing a group of batches', () => {
         (batches, splits, isTogether) => {
           const memory = new BatchMemory();
           const map = newShardMap(splits.map(encodeUtf8));
-          const sets = reduceBatches(
-            batches.map((batch) => parseBatch(batch, byName, isTogether ? memory : new BatchMemory())),
-            map,
+          const sets = allSteps(
+            reduceBatches(
+              batches.map((batch) => parseBatch(batch, byName, isTogether ? memory : new BatchMemory())),
+              map,
+            ),
           );
           const expected = applied(batches.flat());
           expect(sets.flatMap(rowsOf).sort()).toEqual(expected.rows);
@@ -132,11 +134,22 @@ describe('reducing a group of batches', () => {
     );
   });
 
+  it('takes steps for many operations, and parts no key by them', () => {
+    const operations = Array.from(
+      { length: 30_000 },
+      (_, at): Operation => ({ type: 'put', key: `${at % 4999}`, value: `${at}` }),
+    );
+    const reducing = () =>
+      reduceBatches([parseBatch(operations, byName, new BatchMemory())], newShardMap([]));
+    expect(allSteps(reducing()).flatMap(rowsOf).sort()).toEqual(applied(operations).rows);
+    expect([...reducing()].length).toBeGreaterThan(12);
+  });
+
   it('takes copies: what a caller changes afterwards is not written', () => {
     const bytes = Buffer.from('before');
     const batch = parseBatch([{ type: 'put', key: bytes, value: bytes }], byName, new BatchMemory());
     bytes.write('change');
-    const [set] = reduceBatches([batch], newShardMap([]));
+    const [set] = allSteps(reduceBatches([batch], newShardMap([])));
     expect(rowsOf(set as RowSet)).toEqual(['f0/before put before']);
   });
 });

@@ -1,5 +1,5 @@
 /** The order of rows and files that verifying demands of each tier. */
-import { encodeUtf8 } from '@clortho/base';
+import { allSteps, encodeUtf8 } from '@clortho/base';
 import { type FileEntry, NO_FILES } from '@clortho/manifest';
 import { DELETE, encodeSst, NEVER, PUT, type Row, Sst } from '@clortho/sst';
 import { describe, expect, it } from 'vitest';
@@ -12,7 +12,7 @@ function row(key: string, timestamp: number, endTimestamp: number = NEVER, kind:
 
 function orderOf(tier: 'delta' | 'current' | 'history', rows: readonly Row[]): string | undefined {
   const { bytes } = encodeSst(rows);
-  return verifyRows(Sst.openBytes(bytes), { tier, isShown: () => true, collectors: [] }).order;
+  return allSteps(verifyRows(Sst.openBytes(bytes), { tier, isShown: () => true, collectors: [] })).order;
 }
 
 describe('rows', () => {
@@ -36,11 +36,13 @@ describe('rows', () => {
 
   it('that no entry shows are told of, with what they are', () => {
     const { bytes } = encodeSst([row('a', 1), row('b', 2, NEVER, DELETE), row('c', 3)]);
-    const found = verifyRows(Sst.openBytes(bytes), {
-      tier: 'delta',
-      isShown: (key) => key[0] === 0x61,
-      collectors: [],
-    });
+    const found = allSteps(
+      verifyRows(Sst.openBytes(bytes), {
+        tier: 'delta',
+        isShown: (key) => key[0] === 0x61,
+        collectors: [],
+      }),
+    );
     expect(found.hidden.map(({ timestamp, kind }) => [timestamp, kind])).toEqual([
       [2, DELETE],
       [3, PUT],

@@ -22,6 +22,9 @@ import { readExactly, type Tail } from './tail.ts';
 /** Where the bytes of a file are: behind a source, or all in memory. */
 export type FileBytes = { readonly source: SstSource } | { readonly whole: Uint8Array };
 
+/** Hears after each block how many bytes are done. A promise that it returns is waited for: so it can let the event loop turn. */
+export type OnProgress = (bytes: number) => unknown;
+
 /** How many of the stretches that cursors hold are shared with others. */
 const SHARED_STRETCHES_MAX = 4;
 
@@ -135,6 +138,7 @@ export class BlockReader {
     end: number,
     claim: (weight: number) => boolean,
     signal: AbortSignal | undefined,
+    onProgress: OnProgress | undefined,
   ): Promise<number> {
     const { index } = this.#tail;
     let loaded = 0;
@@ -159,6 +163,7 @@ export class BlockReader {
         if (!claim(block.weight)) return loaded;
         this.#cache?.set(this.#firstCacheKey + at, block);
         loaded += index.endAt(at) - index.offsetAt(at);
+        await onProgress?.(loaded);
       }
     }
     return loaded;

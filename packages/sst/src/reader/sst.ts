@@ -17,7 +17,7 @@ import { BLOCK_BYTES_MAX } from '../limits.ts';
 import { BLOCKED, END, type RangeDelete, ROW, type Row, type RowPosition, type Step } from '../row.ts';
 import { type SstSummary, summaryOf } from '../summary.ts';
 import type { BlockCache } from './block-cache.ts';
-import { BlockReader, type FileBytes } from './block-reader.ts';
+import { BlockReader, type FileBytes, type OnProgress } from './block-reader.ts';
 import type { SstCursorOptions } from './cursor-options.ts';
 import { fileSource } from './file-source.ts';
 import type { FoundRow } from './found-row.ts';
@@ -309,7 +309,8 @@ export class Sst {
 
   /**
    * Loads the blocks that may hold keys of `[start, end)` into the cache, several in one read. `claim` is asked with the
-   * weight of each that was not there, and ends it by refusing. Returns how many stored bytes were taken in.
+   * weight of each that was not there, and ends it by refusing. Returns how many stored bytes were taken in, which `onProgress`
+   * hears on the way.
    *
    * @throws {ClorthoError} `CLORTHO_CORRUPT`; `CLORTHO_ABORTED`; whatever the source throws.
    */
@@ -318,8 +319,9 @@ export class Sst {
     end: Uint8Array | undefined,
     claim: (weight: number) => boolean,
     signal?: AbortSignal,
+    onProgress?: OnProgress,
   ): Promise<number> {
-    return this.#blocks.loadAll(...this.#blocksWithin(start, end), claim, signal);
+    return this.#blocks.loadAll(...this.#blocksWithin(start, end), claim, signal, onProgress);
   }
 
   /**
@@ -328,7 +330,7 @@ export class Sst {
    *
    * @throws {ClorthoError} `CLORTHO_CORRUPT` naming the offset of the first block that is wrong; `CLORTHO_ABORTED`.
    */
-  async verify(signal?: AbortSignal, onProgress?: (bytes: number) => void): Promise<void> {
+  async verify(signal?: AbortSignal, onProgress?: OnProgress): Promise<void> {
     await verifyBlocks(this.#tail, this.#blocks, signal, onProgress);
   }
 

@@ -10,13 +10,13 @@ import { type FileFacts, fileFacts, type RowFacts } from '../file/file-facts.ts'
 import type { Filter } from '../filter/filter.ts';
 import { DELETE, MERGE } from '../row.ts';
 import { corruptFile } from '../section.ts';
-import type { BlockReader } from './block-reader.ts';
+import type { BlockReader, OnProgress } from './block-reader.ts';
 import type { Tail } from './tail.ts';
 
 type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 /**
- * Reads and checks every block; `onProgress` hears the bytes read so far.
+ * Reads and checks every block; `onProgress` hears the bytes read so far, and is waited for.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT` naming the offset of the block; `CLORTHO_ABORTED`.
  */
@@ -24,7 +24,7 @@ export async function verifyBlocks(
   tail: Tail,
   blocks: BlockReader,
   signal: AbortSignal | undefined,
-  onProgress: ((bytes: number) => void) | undefined,
+  onProgress: OnProgress | undefined,
 ): Promise<void> {
   const { index, filter, origin } = tail;
   const facts = noRows();
@@ -36,7 +36,7 @@ export async function verifyBlocks(
     const problem = problemOfTimes(tail, ordinal, times) ?? problemOfFilter(filter, block);
     if (problem !== undefined) throw corruptFile(origin.name, offset, problem);
     addBlock(facts, block, times);
-    onProgress?.(index.endAt(ordinal));
+    await onProgress?.(index.endAt(ordinal));
   }
   checkProperties(tail, facts);
 }

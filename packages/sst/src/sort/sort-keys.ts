@@ -1,5 +1,6 @@
 /**
- * Sorting keys: a radix sort of the eight bytes after what all keys share, then comparisons where those are equal.
+ * Sorting keys: a radix sort of the eight bytes after what all keys share. Many that are equal in those are sorted in the same way again,
+ * as the keys of one tenant or one day are; few are compared.
  *
  *     keys        user:000123  user:000007  user:000123
  *     shared      user:000                                       found once, left out
@@ -12,7 +13,7 @@
  * Invariants:
  * - Stable: of equal keys the one that came first stays first.
  */
-import { compareSlices, concatBytes } from '@clortho/base';
+import { allSteps, compareSlices, concatBytes, type Steps } from '@clortho/base';
 import { windowOf } from '../column/keys.ts';
 
 /** How many bits a pass sorts by, and from how many keys on it pays to count by more. */
@@ -21,13 +22,27 @@ const DIGIT_BITS_MANY = 12;
 const MANY_KEYS = 2048;
 /** Below this many keys the passes cost more than comparisons. */
 const RADIX_KEYS_MIN = 64;
+/** Up to so many are inserted one by one. */
+const INSERTED_KEYS_MAX = 12;
 const WINDOW_BYTES = 4;
+/** After so many sorts within each other keys are compared: each may have parted only a few from the rest. */
+const DEPTH_MAX = 8;
+/** So many neighbours are looked at in one step; one that has to be compared counts as so many more. */
+const STEP_KEYS = 16_384;
+const COMPARED_WORK = 8;
 
 /** Keys in one piece of memory: key i is `bytes[starts[i], ends[i])`. */
 interface KeySlices {
   readonly bytes: Uint8Array;
   readonly starts: Uint32Array;
   readonly ends: Uint32Array;
+}
+
+/** The eight bytes of each key before `end`, as two numbers; missing ones are zeros. */
+interface Windows {
+  readonly high: Int32Array;
+  readonly low: Int32Array;
+  readonly end: number;
 }
 
 /** Returns the places of the keys in ascending order. The keys are borrowed for the call. */
@@ -54,33 +69,87 @@ export function sortKeySlices(
   ends: Uint32Array,
   ties?: Uint8Array,
 ): Uint32Array {
-  const keys: KeySlices = { bytes, starts, ends };
-  const order = new Uint32Array(starts.length);
-  for (let place = 0; place < order.length; place += 1) order[place] = place;
-  if (order.length < RADIX_KEYS_MIN) {
+  return allSteps(sortKeySlicesInSteps(bytes, starts, ends, ties));
+}
+
+/** As {@link sortKeySlices}, a pass in each step; all is borrowed until the last. */
+export function sortKeySlicesInSteps(
+  bytes: Uint8Array,
+  starts: Uint32Array,
+  ends: Uint32Array,
+  ties?: Uint8Array,
+): Steps<Uint32Array> {
+  return sorted({ bytes, starts, ends }, ties, 1);
+}
+
+function* sorted(keys: KeySlices, ties: Uint8Array | undefined, depth: number): Steps<Uint32Array> {
+  const { bytes } = keys;
+  const places = placesUpTo(keys.starts.length);
+  if (places.length < RADIX_KEYS_MIN || depth > DEPTH_MAX) {
     ties?.fill(1, 1);
-    return sortByComparing(order, keys);
+    return sortByComparing(places, keys);
   }
   const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const shared = sharedLength(keys, words);
+  yield;
   const high = windowsAt(keys, words, shared);
+  yield;
   const low = windowsAt(keys, words, shared + WINDOW_BYTES);
-  const sorted = sortByWindows(order, [low, high]);
-  sortTies(sorted, keys, high, low, shared + 2 * WINDOW_BYTES, ties);
-  return sorted;
+  yield;
+  const order = yield* sortByWindows(places, [low, high]);
+  const windows: Windows = { high, low, end: shared + 2 * WINDOW_BYTES };
+  for (let start = 0; start < order.length; ) {
+    const long: Uint32Array[] = [];
+    start = sortTies(order, start, keys, windows, ties, long);
+    for (const run of long) reorder(run, yield* sorted(keysAt(keys, run), undefined, depth + 1));
+    yield;
+  }
+  return order;
 }
 
-function sortByComparing(order: Uint32Array, { bytes, starts, ends }: KeySlices): Uint32Array {
-  return order.sort(
-    (left, right) =>
-      compareSlices(
-        bytes,
-        starts[left] as number,
-        ends[left] as number,
-        bytes,
-        starts[right] as number,
-        ends[right] as number,
-      ) || left - right,
+function placesUpTo(count: number): Uint32Array {
+  const places = new Uint32Array(count);
+  for (let place = 0; place < count; place += 1) places[place] = place;
+  return places;
+}
+
+function keysAt({ bytes, starts, ends }: KeySlices, places: Uint32Array): KeySlices {
+  const some = { bytes, starts: new Uint32Array(places.length), ends: new Uint32Array(places.length) };
+  for (let at = 0; at < places.length; at += 1) {
+    some.starts[at] = starts[places[at] as number] as number;
+    some.ends[at] = ends[places[at] as number] as number;
+  }
+  return some;
+}
+
+/** Brings `places` into an order of their positions, which is used up. */
+function reorder(places: Uint32Array, order: Uint32Array): void {
+  for (let at = 0; at < order.length; at += 1) order[at] = places[order[at] as number] as number;
+  places.set(order);
+}
+
+/** Sorts places that ascend. */
+function sortByComparing(order: Uint32Array, keys: KeySlices): Uint32Array {
+  if (order.length > INSERTED_KEYS_MAX)
+    return order.sort((left, right) => compareAt(keys, left, right) || left - right);
+  for (let next = 1; next < order.length; next += 1) {
+    const place = order[next] as number;
+    let at = next;
+    for (; at > 0 && compareAt(keys, order[at - 1] as number, place) > 0; at -= 1)
+      order[at] = order[at - 1] as number;
+    order[at] = place;
+  }
+  return order;
+}
+
+function compareAt({ bytes, starts, ends }: KeySlices, left: number, right: number): number {
+  return compareSlices(
+    bytes,
+    starts[left] as number,
+    ends[left] as number,
+    bytes,
+    starts[right] as number,
+    ends[right] as number,
   );
 }
 
@@ -110,7 +179,7 @@ function windowsAt({ bytes, starts, ends }: KeySlices, words: DataView, from: nu
 }
 
 /** Returns the order, stably sorted by windows, the least significant first; bits that are the same in all are skipped. */
-function sortByWindows(order: Uint32Array, all: readonly Int32Array[]): Uint32Array {
+function* sortByWindows(order: Uint32Array, all: readonly Int32Array[]): Steps<Uint32Array> {
   const mask = 2 ** (order.length < MANY_KEYS ? DIGIT_BITS_FEW : DIGIT_BITS_MANY) - 1;
   let from = order;
   let to: Uint32Array = new Uint32Array(order.length);
@@ -119,6 +188,7 @@ function sortByWindows(order: Uint32Array, all: readonly Int32Array[]): Uint32Ar
       const shift = 31 - Math.clz32(bits & -bits);
       sortByDigit(from, to, windows, shift, (bits >>> shift) & mask);
       bits &= ~(mask << shift);
+      yield;
     }
   }
   return from;
@@ -160,28 +230,48 @@ function sortByDigit(
   }
 }
 
-/** Sorts runs of equal windows by whole keys, unless all of a run are known to be equal. */
+/**
+ * Goes through some runs of equal windows, from the position `from` on, and returns where it stopped. Of those whose keys may differ, it sorts
+ * the short ones and adds the others to `long`.
+ */
 function sortTies(
   order: Uint32Array,
+  from: number,
   keys: KeySlices,
-  high: Int32Array,
-  low: Int32Array,
-  known: number,
+  { high, low, end: known }: Windows,
   ties: Uint8Array | undefined,
-): void {
+  long: Uint32Array[],
+): number {
   const { starts, ends } = keys;
-  for (let start = 0; start < order.length; ) {
+  let start = from;
+  for (let work = 0; start < order.length && work < STEP_KEYS; ) {
     const first = order[start] as number;
-    const length = (ends[first] as number) - (starts[first] as number);
-    let equal = length <= known;
     let end = start + 1;
     for (; end < order.length; end += 1) {
       const place = order[end] as number;
       if (high[place] !== high[first] || low[place] !== low[first]) break;
-      if (ties !== undefined) ties[end] = 1;
-      if ((ends[place] as number) - (starts[place] as number) !== length) equal = false;
     }
-    if (end > start + 1 && !equal) sortByComparing(order.subarray(start, end), keys);
+    work += end - start;
+    if (end > start + 1) {
+      ties?.fill(1, start + 1, end);
+      const run = order.subarray(start, end);
+      const length = (ends[first] as number) - (starts[first] as number);
+      const areEqual = length <= known && haveLength(keys, run, length);
+      if (!areEqual && run.length >= RADIX_KEYS_MIN) long.push(run);
+      else if (!areEqual) {
+        sortByComparing(run, keys);
+        work += COMPARED_WORK * run.length;
+      }
+    }
     start = end;
   }
+  return start;
+}
+
+function haveLength({ starts, ends }: KeySlices, places: Uint32Array, length: number): boolean {
+  for (let at = 0; at < places.length; at += 1) {
+    const place = places[at] as number;
+    if ((ends[place] as number) - (starts[place] as number) !== length) return false;
+  }
+  return true;
 }

@@ -1,7 +1,7 @@
-import { compareBytes, seededRandom } from '@clortho/base';
+import { compareBytes, concatBytes, randomBelow, seededRandom } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sortKeySlices, sortKeys } from '../../src/sort/sort-keys.ts';
+import { sortKeySlices, sortKeySlicesInSteps, sortKeys } from '../../src/sort/sort-keys.ts';
 
 const keyArbitrary = fc.oneof(
   fc.array(fc.constantFrom(0, 1, 255), { maxLength: 12 }).map((bytes) => Uint8Array.from(bytes)),
@@ -56,6 +56,52 @@ describe('sorting keys', () => {
         ).toEqual([]);
       }),
     );
+  });
+
+  it('of paths does so however deep they part, and however many', () => {
+    const names = fc.array(fc.array(keyArbitrary, { minLength: 1, maxLength: 3 }), {
+      maxLength: 14,
+      size: 'max',
+    });
+    fc.assert(
+      fc.property(names, fc.constantFrom(200, 3000, 20_000), fc.nat(), (levels, count, seed) => {
+        const random = seededRandom(seed);
+        // Most take the first name of a level: runs stay long.
+        const nameOf = (level: readonly Uint8Array[]): Uint8Array =>
+          level[randomBelow(random, 4) === 0 ? randomBelow(random, level.length) : 0] as Uint8Array;
+        const keys = Array.from({ length: count }, () => concatBytes(levels.map(nameOf)));
+        const expected = [...keys.keys()].sort((left, right) =>
+          compareBytes(keys[left] as Uint8Array, keys[right] as Uint8Array),
+        );
+        expect(sortKeys(keys).findIndex((place, at) => place !== expected[at])).toBe(-1);
+      }),
+      { numRuns: 40 },
+    );
+  });
+
+  it('that differ in nothing but how many zeros they have comes to an end', () => {
+    const keys = Array.from({ length: 1000 }, (_, place) => new Uint8Array((place * 7) % 200));
+    const lengths = Array.from(sortKeys(keys), (place) => keys[place]?.length);
+    expect(lengths).toEqual(keys.map(({ length }) => length).sort((left, right) => left - right));
+  });
+
+  it('of two tenants takes steps within each', () => {
+    const count = 100_000;
+    const stepsOf = (tenants: readonly string[]): number => {
+      const keyOf = (place: number) =>
+        `${tenants[place % tenants.length]}/orders/2026/${count + ((place * 7919) % count)}`;
+      const bytes = Buffer.from(Array.from({ length: count }, (_, place) => keyOf(place)).join(''));
+      const starts = Uint32Array.from({ length: count }, (_, place) => (place * bytes.length) / count);
+      return [
+        ...sortKeySlicesInSteps(
+          bytes,
+          starts,
+          starts.map((start) => start + bytes.length / count),
+        ),
+      ].length;
+    };
+    expect(stepsOf(['a'])).toBeGreaterThan(10);
+    expect(stepsOf(['a', 'b'])).toBeGreaterThan(20);
   });
 
   it('of nothing is nothing', () => {
