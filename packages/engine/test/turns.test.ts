@@ -143,6 +143,25 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 
+  it('gets of many keys without end, and gets and scans get their turns, too', async () => {
+    const store = await newStore(hastyClock());
+    const { signal } = new AbortController();
+    let calls = 0;
+    let isOver = false;
+    const busy = async (): Promise<void> => {
+      for (; !isOver && calls < 20; calls += 1) await store.getMany(many);
+    };
+    const others = Promise.all([busy(), busy()]);
+    for (let round = 0; round < 3; round += 1) {
+      await Promise.all(many.slice(0, 50).map((key) => store.get(key, { signal })));
+      await count(store.scan({ ...range, signal }));
+    }
+    isOver = true;
+    expect(calls).toBeLessThan(2);
+    await others;
+    await store.close();
+  });
+
   it('gets of a few large values', async () => {
     const store = await newStore(hastyClock());
     const keys = many.slice(0, 15);
@@ -151,6 +170,7 @@ describe('the event loop turns beside', () => {
       for (const key of keys) await store.get(key);
     };
     expect(await turnsOf(oneByOne)).toBeGreaterThan(2);
+    expect(await turnsOf(() => Promise.all(keys.map((key) => store.get(key))))).toBeGreaterThan(2);
     expect(await turnsOf(() => store.getMany(keys))).toBeGreaterThan(0);
     await store.close();
   });

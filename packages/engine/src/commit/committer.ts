@@ -27,6 +27,7 @@ import {
   type Random,
   Rounds,
   randomFraction,
+  type Steps,
   throwIfAborted,
 } from '@clortho/base';
 import {
@@ -345,7 +346,7 @@ export class Committer {
     if (group.length === 0) return undefined;
     this.#underway.add(group);
     try {
-      const files = await this.#encoder.encode(await this.#rowsOf(group, this.#context.keeper.view));
+      const files = await this.#encoder.encode(rowsOf(group, this.#context.keeper.view));
       this.#release(group);
       return files;
     } catch (error) {
@@ -359,12 +360,6 @@ export class Committer {
       for (const pending of group) pending.reject(error);
       return undefined;
     }
-  }
-
-  /** Returns the rows of a group for the shards of a view. Throws what a merge operator throws. */
-  #rowsOf(group: readonly Pending[], { map }: StoreView): Promise<readonly RowSet[]> {
-    const batches = group.map(({ batch }) => batch);
-    return new Pace(this.#clock, 1).run(reduceBatches(batches, map));
   }
 
   /** Gives up the room of batches that left the queue. */
@@ -408,7 +403,7 @@ export class Committer {
         for (const pending of left) pending.isSent = true;
         if (left.length < waiting.length) {
           waiting = left;
-          uploads = await this.#upload(await this.#encoder.encode(await this.#rowsOf(left, keeper.view)));
+          uploads = await this.#upload(await this.#encoder.encode(rowsOf(left, keeper.view)));
         }
         uploads = await this.#fit(waiting, uploads, keeper.view);
         const result = await this.#tryCommit(waiting, uploads, token);
@@ -442,8 +437,8 @@ export class Committer {
     const kept = uploads.filter(isInPlace);
     const isKept = ({ shard, family }: RowPlace): boolean =>
       kept.some(({ file: { place } }) => place.shard === shard && place.family === family);
-    const moved = kept.length === uploads.length ? [] : await this.#rowsOf(group, view);
-    const added = await this.#upload(await this.#encoder.encode(moved.filter((set) => !isKept(set))));
+    const moved = kept.length === uploads.length ? [] : group;
+    const added = await this.#upload(await this.#encoder.encode(rowsOf(moved, view), isKept));
     const all = [...kept, ...added];
     const carried = all.filter(({ entry }) => entry.content !== undefined).map(({ file }) => file);
     const inHeads = filesForHeads(carried, view, this.#context.headFileBytes);
@@ -581,6 +576,14 @@ export class Committer {
       `the timestamp is not above what was committed or read: timestamp=${named} settled=${settled}`,
     );
   }
+}
+
+/** Comes to the rows of a group for the shards of a view. Throws what a merge operator throws. */
+function rowsOf(group: readonly Pending[], view: StoreView): Steps<RowSet[]> {
+  return reduceBatches(
+    group.map(({ batch }) => batch),
+    view.map,
+  );
 }
 
 function stateAt(view: StoreView, shard: number): ShardState {

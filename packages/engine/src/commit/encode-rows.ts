@@ -1,5 +1,5 @@
 /** From reduced row sets to the bytes of L0 SSTs, and the edit entries that place them. */
-import { type Clock, type Random } from '@clortho/base';
+import { type Clock, type Random, type Steps } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { BlockEncoder, NEVER, type RowKind, SparePieces, SstWriter } from '@clortho/sst';
 import { copyInTurns, Pace } from '../pace.ts';
@@ -45,9 +45,10 @@ export class RowEncoder {
     this.#blockBytes = blockBytes;
   }
 
-  /** Returns the SSTs of row sets, in their order. Large ones let the event loop turn on the way. */
-  async encode(sets: readonly RowSet[]): Promise<EncodedRows[]> {
+  /** Returns the SSTs of the row sets that `reducing` comes to and that have none yet, in their order. Large ones let the event loop turn on the way. */
+  async encode(reducing: Steps<RowSet[]>, hasFile?: (place: RowPlace) => boolean): Promise<EncodedRows[]> {
     const pace = new Pace(this.#clock, 1);
+    const sets = (await pace.run(reducing)).filter((set) => hasFile?.(set) !== true);
     const files = new Map<RowSet, EncodedRows>();
     for (const first of sets) {
       if (files.has(first)) continue;

@@ -197,10 +197,9 @@ export class RangeScan {
           await this.#loading;
           this.#arrive();
         }
-        const queued = turns.queue(keys);
-        if (queued !== undefined) await queued;
         // Nothing may come in between: of many scans that wait, only as many go on as the turn has time for.
-        for (let turn = turns.goOn(keys); turn !== undefined; turn = turns.goOn(keys)) await turn;
+        const turn = turns.queue(keys);
+        if (turn !== undefined) await turn;
         throwIfAborted(signal);
         const chunk = prune === undefined ? this.#fill() : await this.#fillMatching(prune);
         if (chunk !== BLOCKED) return chunk;
@@ -267,8 +266,8 @@ export class RangeScan {
         this.#load();
         return BLOCKED;
       }
-      const keys = read?.length ?? HIDDEN_KEYS_MAX;
-      for (let turn = turns.goOn(keys); turn !== undefined; turn = turns.goOn(keys)) await turn;
+      const turn = turns.queue(read?.length ?? HIDDEN_KEYS_MAX);
+      if (turn !== undefined) await turn;
       throwIfAborted(this.#options.signal);
     }
     return undefined;

@@ -129,6 +129,7 @@ export class Reader {
   readonly #valueOf: UseFound<OwnBytes> = (resolved, target, key) => {
     hashBytes(key, 0, key.length, this.#hash);
     this.#context.known.note(target, key, this.#hash, resolved);
+    this.#context.turns.noteValue(resolved.valueEnd - resolved.valueStart);
     return valueOf(resolved);
   };
 
@@ -332,8 +333,8 @@ export class Reader {
     const isPlain = target.time.latest && isSteady(target.family);
     let value: Peeked = isPlain ? this.#peekPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
     if (value === NOT_RESIDENT) value = this.#peekVersions(target, key, hash, writtenUpTo);
+    else if (value !== undefined) turns.noteValue(value.length);
     if (value === undefined) known.noteAbsent(target, key, hash);
-    else if (value !== NOT_RESIDENT) turns.noteValue(value.length);
     return value;
   }
 
@@ -372,10 +373,11 @@ export class Reader {
     family: Family,
     options: ReadOptions,
   ): Promise<OwnBytes | undefined> {
-    const { turns } = this.#context;
-    // Those before it may have had large values.
-    for (let next: Promise<void> | undefined = turn; next !== undefined; next = turns.goOn(1))
+    let next: Promise<void> | undefined = turn;
+    for (let waits = 1; next !== undefined; waits += 1) {
       await abortable(next, options.signal);
+      next = this.#context.turns.again(waits);
+    }
     const found = this.#find(key, family, options);
     return found === NOT_RESIDENT ? this.#load(key, family, options) : found;
   }

@@ -28,6 +28,7 @@ export class Turns {
   /** Resolves with the turn that lasts, once a call was made in it. */
   #turn: Promise<void> | undefined;
   #began = 0;
+  #hadLargeValue = false;
   #refreshed: Promise<void> | undefined;
   /** What the calls that came last wait for, and how many keys they have. */
   #last: Promise<void> | undefined;
@@ -50,8 +51,9 @@ export class Turns {
 
   /** Counts a call for so many keys. Returns what it has to wait for before it is made, `undefined` as long as the turn lasts. */
   wait(keys: number): Promise<void> | undefined {
-    const turn = this.queue(keys);
-    return this.#keys < KEYS_PER_LOOK ? undefined : (this.#refreshed ?? turn);
+    const turn = this.goOn(keys);
+    if (this.#keys < KEYS_PER_LOOK) return undefined;
+    return this.#refreshed?.then(() => this.queue(keys)) ?? (turn && this.#behindOthers(turn, keys));
   }
 
   /** As {@link Turns.goOn}, behind all calls that wait already. */
@@ -62,7 +64,17 @@ export class Turns {
 
   /** Counts a value that was copied. */
   noteValue(bytes: number): void {
-    if (bytes >= BYTES_PER_LOOK) this.#keys = KEYS_PER_LOOK;
+    if (bytes < BYTES_PER_LOOK) return;
+    this.#keys = KEYS_PER_LOOK;
+    this.#hadLargeValue = true;
+  }
+
+  /**
+   * Returns what a call that has waited so often has to wait for again: those that go on with it may have used the turn up with large
+   * values. It waits no more often than there are such calls.
+   */
+  again(waits: number): Promise<void> | undefined {
+    return this.#hadLargeValue && waits < KEYS_PER_LOOK ? this.goOn(1) : undefined;
   }
 
   /** As {@link Turns.wait}, for more keys of a call that has begun: what it reads is not refreshed any more. */
@@ -103,6 +115,7 @@ export class Turns {
   async #end(): Promise<void> {
     await this.#clock.sleep(0);
     this.#turn = undefined;
+    this.#hadLargeValue = false;
     this.#keys = KEYS_PER_LOOK;
   }
 }

@@ -45,7 +45,7 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: COMMITTER,
-        find: 'const moved = kept.length === uploads.length ? [] : rowsOf(group, view);',
+        find: 'const moved = kept.length === uploads.length ? [] : group;',
         replace: 'const moved = [];',
       },
     ],
