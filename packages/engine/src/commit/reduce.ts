@@ -181,21 +181,30 @@ function foldKey(
   operations: Uint32Array,
 ): FoldedRow | undefined {
   const wiped = wipedBefore(columns, wipes, operations[0] as number);
-  let row: FoldedRow | undefined;
-  for (const operation of operations) {
-    if (operation < wiped) continue;
-    const kind = columns.kinds[operation] as RowKind;
-    if (kind !== MERGE) row = { operation, kind, value: undefined };
-    else if (row === undefined) row = { operation, kind: wiped < 0 ? MERGE : PUT, value: undefined };
-    else if (row.kind === DELETE) row = { operation, kind: PUT, value: undefined };
-    else row = { ...row, value: mergeInto(columns, row, operation) };
-  }
-  return row;
+  const { kinds } = columns;
+  let first = operations.length - 1;
+  if ((operations[first] as number) < wiped) return undefined;
+  // Back to what the last operands rest on: a put, a delete, or what the store has unless it is wiped.
+  while (
+    first > 0 &&
+    kinds[operations[first] as number] === MERGE &&
+    (operations[first - 1] as number) >= wiped
+  )
+    first -= 1;
+  let kind = kinds[operations[first] as number] as RowKind;
+  if (kind === DELETE && first < operations.length - 1) [first, kind] = [first + 1, PUT];
+  else if (kind === MERGE && wiped >= 0) kind = PUT;
+  const value =
+    first === operations.length - 1 ? undefined : merged(columns, operations, first, operations.length);
+  return { operation: operations[first] as number, kind, value };
 }
 
-function mergeInto(columns: Columns, row: FoldedRow, operation: number): Uint8Array {
-  const older = row.value ?? valueOf(columns, row.operation);
-  return mergeValues(columns.family.operator, older, valueOf(columns, operation));
+/** Merges the values of `operations[from, to)` by halves: one after the other, what grows would be copied as often as there are operands. */
+function merged(columns: Columns, operations: Uint32Array, from: number, to: number): Uint8Array {
+  if (to === from + 1) return valueOf(columns, operations[from] as number);
+  const middle = (from + to + 1) >>> 1;
+  const older = merged(columns, operations, from, middle);
+  return mergeValues(columns.family.operator, older, merged(columns, operations, middle, to));
 }
 
 function valueOf({ bytes, keyEnds, valueEnds }: Columns, operation: number): Uint8Array {

@@ -145,6 +145,24 @@ describe('reducing a group of batches', () => {
     expect([...reducing()].length).toBeGreaterThan(12);
   });
 
+  it('copies each of many operands of one key a few times, not once for every other', () => {
+    let copied = 0;
+    const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
+      copied += older.length + newer.length;
+      return append.merge(older, newer);
+    };
+    const counting = { ...FAMILIES[0], operator: { ...append, merge } };
+    const operations = Array.from(
+      { length: 1000 },
+      (_, at): Operation => ({ type: 'merge', key: 'a', value: `${at % 7}` }),
+    );
+    const batch = parseBatch(operations, () => counting, new BatchMemory());
+    expect(allSteps(reduceBatches([batch], newShardMap([]))).flatMap(rowsOf)).toEqual(
+      applied(operations).rows,
+    );
+    expect(copied).toBeLessThanOrEqual(10 * 1000);
+  });
+
   it('takes copies: what a caller changes afterwards is not written', () => {
     const bytes = Buffer.from('before');
     const batch = parseBatch([{ type: 'put', key: bytes, value: bytes }], byName, new BatchMemory());
