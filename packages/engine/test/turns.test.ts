@@ -3,8 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { type Clock, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { open, type Scan, type Store } from '../src/index.ts';
+import { Turns } from '../src/read/turns.ts';
 import { codeOf, text } from './support/answers.ts';
-import { newBackends } from './support/backends.ts';
+import { newBackends, newGate } from './support/backends.ts';
 import { countTurns } from './support/turns.ts';
 
 const TURN_MS_MAX = 5000;
@@ -160,6 +161,34 @@ describe('the event loop turns beside', () => {
     expect(calls).toBeLessThan(2);
     await others;
     await store.close();
+  });
+
+  it('a scan that is given up behind many others', async () => {
+    const store = await newStore(hastyClock());
+    const others = Promise.all(Array.from({ length: 300 }, () => count(store.scan(range))));
+    const stop = new AbortController();
+    const code = codeOf(() => count(store.scan({ ...range, signal: stop.signal })));
+    await systemClock.sleep(0);
+    stop.abort();
+    const counter = countTurns();
+    expect(await code).toBe('CLORTHO_ABORTED');
+    counter.stop();
+    expect(counter.turns).toBeLessThan(3);
+    await others;
+    await store.close();
+  });
+
+  it('many calls that waited for a refresh which was overdue', async () => {
+    const refresh = newGate();
+    const overdue = [refresh.wait()];
+    const turns = new Turns(hastyClock(), () => overdue.pop());
+    const calls = Promise.all(many.map(() => turns.wait(1)));
+    await systemClock.sleep(1);
+    refresh.open();
+    const counter = countTurns();
+    await calls;
+    counter.stop();
+    expect(counter.turns).toBeGreaterThan(10);
   });
 
   it('gets of a few large values', async () => {

@@ -199,7 +199,7 @@ export class RangeScan {
         }
         // Nothing may come in between: of many scans that wait, only as many go on as the turn has time for.
         const turn = turns.queue(keys);
-        if (turn !== undefined) await turn;
+        if (turn !== undefined) await abortable(turn, signal);
         throwIfAborted(signal);
         const chunk = prune === undefined ? this.#fill() : await this.#fillMatching(prune);
         if (chunk !== BLOCKED) return chunk;
@@ -267,7 +267,7 @@ export class RangeScan {
         return BLOCKED;
       }
       const turn = turns.queue(read?.length ?? HIDDEN_KEYS_MAX);
-      if (turn !== undefined) await turn;
+      if (turn !== undefined) await abortable(turn, this.#options.signal);
       throwIfAborted(this.#options.signal);
     }
     return undefined;

@@ -373,11 +373,7 @@ export class Reader {
     family: Family,
     options: ReadOptions,
   ): Promise<OwnBytes | undefined> {
-    let next: Promise<void> | undefined = turn;
-    for (let waits = 1; next !== undefined; waits += 1) {
-      await abortable(next, options.signal);
-      next = this.#context.turns.again(waits);
-    }
+    await abortable(turn, options.signal);
     const found = this.#find(key, family, options);
     return found === NOT_RESIDENT ? this.#load(key, family, options) : found;
   }

@@ -19,6 +19,18 @@ const KEYS_PER_LOOK = 32;
 /** … and after a value of so many bytes. */
 export const BYTES_PER_LOOK: number = 32 * 1024;
 
+/** A call that waits. */
+class Waiting {
+  readonly keys: number;
+  readonly resume: () => void;
+  next: Waiting | undefined;
+
+  constructor(keys: number, resume: () => void) {
+    this.keys = Math.max(1, keys);
+    this.resume = resume;
+  }
+}
+
 /** See the module. */
 export class Turns {
   readonly #clock: Clock;
@@ -30,9 +42,10 @@ export class Turns {
   #began = 0;
   #hadLargeValue = false;
   #refreshed: Promise<void> | undefined;
-  /** What the calls that came last wait for, and how many keys they have. */
-  #last: Promise<void> | undefined;
-  #lastKeys = 0;
+  /** The calls that wait, as a list. */
+  #first: Waiting | undefined;
+  #last: Waiting | undefined;
+  #isReleasing = false;
 
   /**
    * Creates it for the event loop that a clock stands for. `overdue` is asked once in every turn with a read: it returns what has to be
@@ -53,13 +66,12 @@ export class Turns {
   wait(keys: number): Promise<void> | undefined {
     const turn = this.goOn(keys);
     if (this.#keys < KEYS_PER_LOOK) return undefined;
-    return this.#refreshed?.then(() => this.queue(keys)) ?? (turn && this.#behindOthers(turn, keys));
+    return this.#refreshed?.then(() => this.#behindOthers(keys)) ?? (turn && this.#behindOthers(keys));
   }
 
   /** As {@link Turns.goOn}, behind all calls that wait already. */
   queue(keys: number): Promise<void> | undefined {
-    const turn = this.goOn(keys);
-    return turn && this.#behindOthers(turn, keys);
+    return this.goOn(keys) && this.#behindOthers(keys);
   }
 
   /** Counts a value that was copied. */
@@ -67,14 +79,6 @@ export class Turns {
     if (bytes < BYTES_PER_LOOK) return;
     this.#keys = KEYS_PER_LOOK;
     this.#hadLargeValue = true;
-  }
-
-  /**
-   * Returns what a call that has waited so often has to wait for again: those that go on with it may have used the turn up with large
-   * values. It waits no more often than there are such calls.
-   */
-  again(waits: number): Promise<void> | undefined {
-    return this.#hadLargeValue && waits < KEYS_PER_LOOK ? this.goOn(1) : undefined;
   }
 
   /** As {@link Turns.wait}, for more keys of a call that has begun: what it reads is not refreshed any more. */
@@ -90,18 +94,33 @@ export class Turns {
     return isOver ? this.#turn : undefined;
   }
 
-  #behindOthers(turn: Promise<void>, keys: number): Promise<void> {
-    if (this.#last === undefined || this.#lastKeys >= KEYS_PER_LOOK) {
-      const last = this.#last?.then(() => this.goOn(KEYS_PER_LOOK)) ?? turn;
-      const end = (): void => {
-        if (this.#last === last) this.#last = undefined;
-      };
-      last.then(end, end);
-      this.#last = last;
-      this.#lastKeys = 0;
+  #behindOthers(keys: number): Promise<void> {
+    return new Promise((resume) => {
+      const waiting = new Waiting(keys, resume);
+      if (this.#first === undefined) this.#first = waiting;
+      else (this.#last as Waiting).next = waiting;
+      this.#last = waiting;
+      if (!this.#isReleasing) void this.#release();
+    });
+  }
+
+  /** Lets calls go on, for twice as many keys from one look at the clock to the next unless values are large; some in every turn. */
+  async #release(): Promise<void> {
+    this.#isReleasing = true;
+    for (let keys = 1; this.#first !== undefined; ) {
+      const turn = this.goOn(KEYS_PER_LOOK);
+      if (turn !== undefined) await turn;
+      this.#hadLargeValue = false;
+      for (let left = keys; left > 0 && this.#first !== undefined; this.#first = this.#first.next) {
+        left -= this.#first.keys;
+        this.#first.resume();
+      }
+      // Behind those that were resumed.
+      await Promise.resolve();
+      keys = this.#hadLargeValue ? 1 : Math.min(KEYS_PER_LOOK, 2 * keys);
     }
-    this.#lastKeys += Math.max(1, keys);
-    return this.#last;
+    this.#last = undefined;
+    this.#isReleasing = false;
   }
 
   #begin(): void {
@@ -115,7 +134,6 @@ export class Turns {
   async #end(): Promise<void> {
     await this.#clock.sleep(0);
     this.#turn = undefined;
-    this.#hadLargeValue = false;
     this.#keys = KEYS_PER_LOOK;
   }
 }
