@@ -182,7 +182,7 @@ describe('the event loop turns beside', () => {
     const refresh = newGate();
     const overdue = [refresh.wait()];
     const turns = new Turns(hastyClock(), () => overdue.pop());
-    const calls = Promise.all(many.map(() => turns.wait(1)));
+    const calls = Promise.all(many.map(async () => turns.wait(1)));
     await systemClock.sleep(1);
     refresh.open();
     const counter = countTurns();

@@ -45,7 +45,7 @@ export class Turns {
   /** The calls that wait, as a list. */
   #first: Waiting | undefined;
   #last: Waiting | undefined;
-  #isReleasing = false;
+  #releasing: Promise<void> | undefined;
 
   /**
    * Creates it for the event loop that a clock stands for. `overdue` is asked once in every turn with a read: it returns what has to be
@@ -100,13 +100,12 @@ export class Turns {
       if (this.#first === undefined) this.#first = waiting;
       else (this.#last as Waiting).next = waiting;
       this.#last = waiting;
-      if (!this.#isReleasing) void this.#release();
+      this.#releasing ??= this.#release();
     });
   }
 
   /** Lets calls go on, for twice as many keys from one look at the clock to the next unless values are large; some in every turn. */
   async #release(): Promise<void> {
-    this.#isReleasing = true;
     for (let keys = 1; this.#first !== undefined; ) {
       const turn = this.goOn(KEYS_PER_LOOK);
       if (turn !== undefined) await turn;
@@ -120,7 +119,7 @@ export class Turns {
       keys = this.#hadLargeValue ? 1 : Math.min(KEYS_PER_LOOK, 2 * keys);
     }
     this.#last = undefined;
-    this.#isReleasing = false;
+    this.#releasing = undefined;
   }
 
   #begin(): void {
