@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { open, type Scan, type Store } from '../src/index.ts';
 import { Turns } from '../src/read/turns.ts';
 import { codeOf, text } from './support/answers.ts';
-import { newBackends, newGate } from './support/backends.ts';
+import { hookedRegisters, newBackends, newGate } from './support/backends.ts';
 import { countTurns } from './support/turns.ts';
 
 const TURN_MS_MAX = 5000;
@@ -205,10 +205,20 @@ describe('the event loop turns beside', () => {
   });
 
   it('many gets that waited for one refresh', async () => {
-    const store = await newStore(hastyClock());
-    const latest = () => Promise.all(many.map((key) => store.get(key, { atLeast: 'latest' })));
-    const plain = await turnsOf(() => Promise.all(many.map((key) => store.get(key))));
-    expect(await turnsOf(latest)).toBeGreaterThan(1.5 * plain);
+    const backends = newBackends();
+    const refresh = newGate();
+    let isStalling = false;
+    const registers = hookedRegisters(backends.registers, () => isStalling && refresh.wait());
+    const store = await open('memory:', { ...backends, registers, clock: hastyClock() });
+    isStalling = true;
+    const gets = Promise.all(many.map((key) => store.get(key, { atLeast: 'latest' })));
+    // Until all have had their first turn.
+    for (const _ of many) await systemClock.sleep(0);
+    const turns = await turnsOf(() => {
+      refresh.open();
+      return gets;
+    });
+    expect(turns).toBeGreaterThan(10);
     await store.close();
   });
 
