@@ -10,7 +10,7 @@
  *
  * The first call of a turn also finds out whether what is read was to be refreshed long ago.
  */
-import type { Clock } from '@clortho/base';
+import { type Clock, Rounds } from '@clortho/base';
 
 /** How long calls go on without a turn. A commit takes about ten, one after the other. */
 const TURN_MS = 1;
@@ -40,12 +40,16 @@ export class Turns {
   /** Resolves with the turn that lasts, once a call was made in it. */
   #turn: Promise<void> | undefined;
   #began = 0;
-  #hadLargeValue = false;
   #refreshed: Promise<void> | undefined;
   /** The calls that wait, as a list. */
   #first: Waiting | undefined;
   #last: Waiting | undefined;
-  #releasing: Promise<void> | undefined;
+  /** For how many keys they go on next: twice as many from one look at the clock to the next, unless values are large. */
+  #releasedKeys = 1;
+  readonly #releases = new Rounds(
+    () => this.#first !== undefined,
+    () => this.#releaseSome(),
+  );
 
   /**
    * Creates it for the event loop that a clock stands for. `overdue` is asked once in every turn with a read: it returns what has to be
@@ -78,7 +82,7 @@ export class Turns {
   noteValue(bytes: number): void {
     if (bytes < BYTES_PER_LOOK) return;
     this.#keys = KEYS_PER_LOOK;
-    this.#hadLargeValue = true;
+    this.#releasedKeys = 1;
   }
 
   /** As {@link Turns.wait}, for more keys of a call that has begun: what it reads is not refreshed any more. */
@@ -100,26 +104,23 @@ export class Turns {
       if (this.#first === undefined) this.#first = waiting;
       else (this.#last as Waiting).next = waiting;
       this.#last = waiting;
-      this.#releasing ??= this.#release();
+      this.#releases.wake();
     });
   }
 
-  /** Lets calls go on, for twice as many keys from one look at the clock to the next unless values are large; some in every turn. */
-  async #release(): Promise<void> {
-    for (let keys = 1; this.#first !== undefined; ) {
-      const turn = this.goOn(KEYS_PER_LOOK);
-      if (turn !== undefined) await turn;
-      this.#hadLargeValue = false;
-      for (let left = keys; left > 0 && this.#first !== undefined; this.#first = this.#first.next) {
-        left -= this.#first.keys;
-        this.#first.resume();
-      }
-      // Behind those that were resumed.
-      await Promise.resolve();
-      keys = this.#hadLargeValue ? 1 : Math.min(KEYS_PER_LOOK, 2 * keys);
+  /** Lets some calls go on, in this turn or else in the next. They run before the next round does. */
+  async #releaseSome(): Promise<void> {
+    const turn = this.goOn(KEYS_PER_LOOK);
+    if (turn !== undefined) await turn;
+    for (
+      let left = this.#releasedKeys;
+      left > 0 && this.#first !== undefined;
+      this.#first = this.#first.next
+    ) {
+      left -= this.#first.keys;
+      this.#first.resume();
     }
-    this.#last = undefined;
-    this.#releasing = undefined;
+    this.#releasedKeys = this.#first === undefined ? 1 : Math.min(KEYS_PER_LOOK, 2 * this.#releasedKeys);
   }
 
   #begin(): void {
