@@ -143,7 +143,7 @@ export const READ_MUTANTS: readonly Mutant[] = [
         replace: 'const isNewest = timestamp === undefined;',
       },
     ],
-    runsMax: 1500,
+    runsMax: 4000, // One run in some 600 catches it.
   },
   {
     name: 'a snapshot whose pin has expired goes on with a newer version',
