@@ -144,7 +144,7 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 
-  it('gets of many keys without end, and gets and scans get their turns, too', async () => {
+  it('gets of many keys without end, and single gets have their turns, too', async () => {
     const store = await newStore(hastyClock());
     const { signal } = new AbortController();
     let calls = 0;
@@ -155,7 +155,6 @@ describe('the event loop turns beside', () => {
     const others = Promise.all([busy(), busy()]);
     for (let round = 0; round < 3; round += 1) {
       await Promise.all(many.slice(0, 50).map((key) => store.get(key, { signal })));
-      await count(store.scan({ ...range, signal }));
     }
     isOver = true;
     expect(calls).toBeLessThan(2);

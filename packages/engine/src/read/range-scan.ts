@@ -198,8 +198,8 @@ export class RangeScan {
           this.#arrive();
         }
         // Nothing may come in between: of many scans that wait, only as many go on as the turn has time for.
-        const turn = turns.queue(keys);
-        if (turn !== undefined) await abortable(turn, signal);
+        for (let turn = turns.goOn(keys); turn !== undefined && !signal?.aborted; turn = turns.goOn(keys))
+          await turn;
         throwIfAborted(signal);
         const chunk = prune === undefined ? this.#fill() : await this.#fillMatching(prune);
         if (chunk !== BLOCKED) return chunk;
@@ -244,6 +244,7 @@ export class RangeScan {
   ): Promise<GatheredRows | undefined | typeof BLOCKED> {
     const rows = this.#rows;
     const { turns } = this.#context;
+    const { signal } = this.#options;
     while (this.#left > 0) {
       const shard = this.#shard ?? this.#enterShard();
       if (shard === undefined) return undefined;
@@ -253,7 +254,6 @@ export class RangeScan {
       if (read !== undefined) {
         const { hidden } = shard;
         const target = this.#targetOf(this.#positionAt(this.#done));
-        const { signal } = this.#options;
         const limit = this.#left;
         for (const row of await matchingRows(read, { prune, target, hidden, folded, limit, signal }))
           rows.addRow(row);
@@ -266,9 +266,10 @@ export class RangeScan {
         this.#load();
         return BLOCKED;
       }
-      const turn = turns.queue(read?.length ?? HIDDEN_KEYS_MAX);
-      if (turn !== undefined) await abortable(turn, this.#options.signal);
-      throwIfAborted(this.#options.signal);
+      const keys = read?.length ?? HIDDEN_KEYS_MAX;
+      for (let turn = turns.goOn(keys); turn !== undefined && !signal?.aborted; turn = turns.goOn(keys))
+        await turn;
+      throwIfAborted(signal);
     }
     return undefined;
   }

@@ -6,7 +6,7 @@
  *     0              1 ms                   └── the next turn of the loop ┘
  *
  * Calls that wait go on in the order in which they came, some at a time and while the turn lasts: thousands may have come at once, and each may
- * have a block to decode.
+ * have a block to decode. Scans do not queue, but try again in every turn.
  *
  * The first call of a turn also finds out whether what is read was to be refreshed long ago.
  */
