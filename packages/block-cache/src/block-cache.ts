@@ -19,7 +19,11 @@
  * - A value whose key was deleted during its load reaches its callers and not the cache.
  */
 import { ClorthoError } from '@clortho/base';
+import { Doorkeeper } from './doorkeeper.ts';
 import { s3Fifo } from './s3-fifo.ts';
+
+/** Of keys that were not admitted, this many for each cached value are remembered. More let in what is not read again; fewer are slow to follow a change. */
+const DOOR_SHARE = 1 / 4;
 
 /** How large the cache is and how it measures values. */
 export interface BlockCacheOptions<V> {
@@ -57,6 +61,11 @@ export interface BlockCache<V> {
   get(key: number): V | undefined;
   /** Tells whether a value is cached; counts neither as a use of it nor as a lookup. */
   has(key: number): boolean;
+  /**
+   * Tells whether a value that was missed is worth making, for callers that can do without it for less: there is room for twice `weight`, it is
+   * there or on its way by now, or this was asked of its key lately, which is a quarter to a half as many calls ago as there are values.
+   */
+  admits(key: number, weight: number): boolean;
   /**
    * Returns the cached value, or calls `load` and caches what it returns. Concurrent calls for a key share
    * one load; a failed load is not remembered, so the next call tries again.
@@ -107,6 +116,7 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
   if (ghostEntriesMax !== undefined) requireLimit('ghostEntriesMax', ghostEntriesMax);
   const resident = s3Fifo<V>(bytesMax, ghostEntriesMax);
   const flights = new Map<number, Promise<V>>();
+  const doorkeeper = new Doorkeeper();
   let hits = 0;
   let misses = 0;
   let loads = 0;
@@ -137,6 +147,11 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       return value;
     },
     has: (key) => resident.has(key),
+    admits(key, weight) {
+      const { bytes, entries } = resident.counts();
+      if (bytes + 2 * weight <= bytesMax || resident.has(key) || flights.has(key)) return true;
+      return doorkeeper.knocks(key, entries * DOOR_SHARE);
+    },
     load(key, load) {
       const value = resident.get(key);
       if (value === undefined) return flights.get(key) ?? startLoad(key, load);

@@ -100,8 +100,8 @@ export function keyTable<T>(): KeyTable<T> {
   };
 }
 
-// Both halves of the 53-bit key count; the multiplication by 2^32 / phi spreads runs of consecutive keys.
-function hash(key: number): number {
+/** Returns 32 bits of a key. Both halves of its 53 count; the multiplication by 2^32 / phi spreads runs of consecutive keys. */
+export function hash(key: number): number {
   const high = Math.floor(key / 0x1_0000_0000);
   const mixed = Math.imul((key >>> 0) ^ Math.imul(high, 0x85ebca6b), 0x9e3779b1);
   return mixed ^ (mixed >>> 15);

@@ -69,6 +69,8 @@ export interface ObjectStore {
    * their memory may be written to. Not so where they are sent over a network: a request that was refused early may still be on its way.
    */
   readonly releasesBytes?: boolean | undefined;
+  /** Whether a get costs no money and as a rule no more than a read of a local disk: then it may be better to ask again than to keep. */
+  readonly isLocal?: boolean | undefined;
 
   /**
    * Stores a copy of `bytes` durably before it resolves.

@@ -32,6 +32,7 @@ export function withPrefix(store: ObjectStore, prefix: string): ObjectStore {
     name,
     counters: store.counters,
     releasesBytes: store.releasesBytes,
+    isLocal: store.isLocal,
     put: async (key, bytes, options) => store.put(full(key), bytes, options),
     get: async (key, options) => store.get(full(key), options),
     head: async (key, options) => {

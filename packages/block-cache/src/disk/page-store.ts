@@ -14,7 +14,7 @@
  *   read, if they can be, and did not hold, because the way may have gone to another page, of another process.
  * - A slot of which a read was given up is left alone until that ends well after all, or the slot is written.
  */
-import type { Clock } from '@clortho/base';
+import { type Clock, unfilledMemory } from '@clortho/base';
 import type { DiskAccess } from './disk-access.ts';
 import { BLOCK_BYTES, CHUNK_BYTES, type Geometry, slotPosition, tagPosition } from './geometry.ts';
 import { areChunksIntact, decodePageHeader, encodePageHeader, pageHeaderBytes } from './page-header.ts';
@@ -274,7 +274,7 @@ async function readContents(
   const from = firstChunk * CHUNK_BYTES;
   const to = Math.min(Math.ceil(end / CHUNK_BYTES) * CHUNK_BYTES, key.length);
   const header = new Uint8Array(pageHeaderBytes(key));
-  const chunks = new Uint8Array(to - from);
+  const chunks = new Uint8Array(unfilledMemory(to - from));
   const [headerRead, chunksRead] = await Promise.all([
     io.read(header, position),
     io.read(chunks, position + BLOCK_BYTES + from),

@@ -29,6 +29,7 @@ export function observedObjects(store: ObjectStore, metrics: Metrics): ObjectSto
     name: store.name,
     counters: store.counters,
     releasesBytes: store.releasesBytes,
+    isLocal: store.isLocal,
     put: (key, bytes, options) =>
       observed(
         metrics,

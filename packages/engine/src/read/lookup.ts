@@ -109,11 +109,12 @@ export class Lookup {
     }
   }
 
-  /** Loads what the last step was blocked on. */
-  async load(signal?: AbortSignal): Promise<void> {
+  /** Loads what the last step was blocked on. Where it `isAlone` to want a block, it may take no more of it than its own rows. */
+  async load(isAlone: boolean, signal?: AbortSignal): Promise<void> {
     if (this.#opening !== undefined)
       this.#opened = await abortable(this.#open().tables.open(this.#opening), signal);
-    else if (this.#cursor !== undefined) this.#step = await this.#cursor.load(signal);
+    else if (this.#cursor !== undefined)
+      this.#step = await (isAlone ? this.#cursor.loadKey(signal) : this.#cursor.load(signal));
   }
 
   /**

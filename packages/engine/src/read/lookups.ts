@@ -71,7 +71,7 @@ export class Lookups<T> {
   /** Waits only where it has to: groups that were loaded together end together, and the next ones ask at one moment. */
   async #load(group: readonly Running[]): Promise<void> {
     throwIfAborted(this.#signal);
-    await allEnded(group.map(({ lookup }) => lookup.load(this.#signal)));
+    await allEnded(group.map(({ lookup }) => lookup.load(group.length === 1, this.#signal)));
     const turn = this.#turns.goOn(KEYS_PER_LOAD);
     if (turn !== undefined) await turn;
     for (const running of group) {

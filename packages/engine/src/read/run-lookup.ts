@@ -40,7 +40,7 @@ export async function runLookup<T>(
 ): Promise<T | undefined> {
   lookup.start(target, key);
   try {
-    while (lookup.step() === BLOCKED) await lookup.load(signal);
+    while (lookup.step() === BLOCKED) await lookup.load(true, signal);
     return await resolveLookup(lookup, target, key, use, signal);
   } finally {
     lookup.end();

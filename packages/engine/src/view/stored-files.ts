@@ -2,6 +2,7 @@
  * The bytes of stored files, from the nearest place that has them.
  *
  *     read       for readers   disk ── else ──▶ GET of whole pages, which stay on disk
+ *     readNear   for one row   disk, or a GET from a folder ── else nothing
  *     readOnce   for merges    disk ── else ──▶ GET of the range, which stays nowhere
  *     keep       what was just written: to disk, when there is time
  *
@@ -76,6 +77,11 @@ export class StoredFiles {
     return this.#context.objects.releasesBytes === true;
   }
 
+  /** Whether bytes of files may lie on this machine. */
+  get hasNear(): boolean {
+    return this.#context.disk !== undefined || this.#context.objects.isLocal === true;
+  }
+
   /** The counters of the cache on disk, if there is one. */
   get diskStats(): DiskCacheStats | undefined {
     return this.#context.disk?.stats();
@@ -102,6 +108,13 @@ export class StoredFiles {
       // A page is more than was asked for: the object may be whole where it matters.
       return this.#get(file.id, offset, length, signal);
     }
+  }
+
+  /** Returns exactly `length` bytes if they lie on this machine, else `undefined`; for stores that {@link hasNear}. */
+  readNear(file: StoredFile, offset: number, length: number): Promise<Uint8Array | undefined> {
+    const { disk } = this.#context;
+    if (file.content !== undefined || this.#leaving.has(file.id)) return Promise.resolve(undefined);
+    return disk?.get(this.#cached(file), offset, length) ?? this.#get(file.id, offset, length);
   }
 
   /** Returns exactly `length` bytes that nobody will ask for again. */

@@ -159,11 +159,11 @@ export class Tables {
     let written: Uint8Array | undefined = bytes;
     // In copies: an open file keeps views of its tail, and these bytes may be given away after their release.
     const source: SstSource = {
+      ...stored,
       read: async (offset, length, signal) =>
         written === undefined
           ? stored.read(offset, length, signal)
           : copyBytes(written.subarray(offset, offset + length)),
-      distrust: () => stored.distrust?.(),
     };
     const sst = await Sst.open(source, this.#options(file, number));
     this.#open.set(number, OpenFile.ofTail(sst));
@@ -242,6 +242,7 @@ export class Tables {
     const file: StoredFile = { id, bytes, content };
     return {
       read: (offset, length, signal) => files.read(file, offset, length, signal),
+      readNear: files.hasNear ? (offset, length) => files.readNear(file, offset, length) : undefined,
       distrust: () => files.distrust(file),
     };
   }

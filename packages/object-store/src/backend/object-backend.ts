@@ -14,6 +14,8 @@ export interface ObjectBackend {
   readonly counters: ObjectCounters;
   /** See {@link ObjectStore.releasesBytes}. */
   readonly releasesBytes: boolean;
+  /** See {@link ObjectStore.isLocal}. */
+  readonly isLocal: boolean;
   put(key: string, bytes: Uint8Array, ifAbsent: boolean, signal: AbortSignal | undefined): Promise<void>;
   /** `length` is `Infinity` for the rest of the blob. */
   get(key: string, offset: number, length: number, signal: AbortSignal | undefined): Promise<Uint8Array>;
@@ -42,6 +44,7 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
     name: backend.name,
     counters: backend.counters,
     releasesBytes: backend.releasesBytes,
+    isLocal: backend.isLocal,
     async put(key, bytes, options) {
       enter(options?.signal);
       checkKey(key);

@@ -2,17 +2,16 @@
  * Bytes of one file: written durably, read in ranges.
  *
  * A `FileHandle` of `node:fs/promises` costs more than the calls it makes: every step of a small write is handed to
- * a thread and back. Here the steps that only touch memory (write of a small file into the page cache, the size of an open
- * file, close) run at once, about 10 us each. Those that wait for the disk go to a thread. To open a file for reading is one
- * of these: nobody may have looked up its path for long.
+ * a thread and back. Here the steps that only touch memory (write of a small file into the page cache, close)
+ * run at once, about 10 us each. Those that wait for the disk go to a thread.
  *
  * Invariants:
  * - No step on the caller's thread moves more than {@link INLINE_BYTES_MAX} bytes or waits for the disk to be written.
- * - A file descriptor is closed on every path.
+ * - A file that is written is closed on every path.
  */
-import { close, closeSync, fstatSync, fsync, open, openSync, read, write, writeSync } from 'node:fs';
+import { close, closeSync, fsync, openSync, read, write, writeSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, unfilledMemory } from '@clortho/base';
 
 /** More bytes than this are written on a thread: copying them would hold up the caller. */
 const INLINE_BYTES_MAX = 256 * 1024;
@@ -23,7 +22,6 @@ const FLUSH_BYTES_MAX = 4 * 1024 * 1024;
 /** The system takes no more than 2 GiB in one call. */
 const PART_BYTES_MAX = 2 ** 30;
 
-const openFile = promisify(open);
 const closeFile = promisify(close);
 const flush = promisify(fsync);
 
@@ -54,30 +52,23 @@ export async function writeDurably(
 }
 
 /**
- * Returns the bytes of a file from `offset` to what `endOf` says for its size.
+ * Returns the bytes `[start, end)` of an open file, in memory of their own.
  *
- * @throws {ClorthoError} `CLORTHO_CORRUPT` if the file shrinks meanwhile; what `endOf` and the system throw.
+ * @throws {ClorthoError} `CLORTHO_CORRUPT` if the file ends before; what the system throws.
  */
 export async function readRange(
-  path: string,
-  endOf: (size: number) => number,
-  offset: number,
+  { path, descriptor }: { readonly path: string; readonly descriptor: number },
+  start: number,
+  end: number,
 ): Promise<Uint8Array> {
-  const descriptor = await openFile(path, 'r');
-  try {
-    const { size } = fstatSync(descriptor);
-    const bytes = new Uint8Array(endOf(size) - offset);
-    for (let filled = 0; filled < bytes.length; ) {
-      const bytesRead = await readPart(descriptor, bytes, filled, offset + filled);
-      if (bytesRead === 0) {
-        throw new ClorthoError('CLORTHO_CORRUPT', `blob shrank while it was read: path=${path} size=${size}`);
-      }
-      filled += bytesRead;
-    }
-    return bytes;
-  } finally {
-    closeSync(descriptor);
+  const bytes = new Uint8Array(unfilledMemory(end - start));
+  for (let filled = 0; filled < bytes.length; ) {
+    const bytesRead = await readPart(descriptor, bytes, filled, start + filled);
+    if (bytesRead === 0)
+      throw new ClorthoError('CLORTHO_CORRUPT', `blob shrank while it was read: path=${path} end=${end}`);
+    filled += bytesRead;
   }
+  return bytes;
 }
 
 /** Makes what was written to a file or directory durable. */

@@ -24,9 +24,10 @@ import { blobPath } from './blob-path.ts';
 import { blobTree } from './blob-tree.ts';
 import { walkBlobs } from './blob-walk.ts';
 import { directorySync } from './directory-sync.ts';
-import { readRange, writeDurably } from './file-bytes.ts';
+import { writeDurably } from './file-bytes.ts';
 import { fileError, isSystemError } from './file-error.ts';
 import { NewFiles } from './new-files.ts';
+import { OpenFiles } from './open-files.ts';
 
 /** Options of {@link fileObjectStore}. */
 export interface FileObjectStoreOptions {
@@ -34,7 +35,7 @@ export interface FileObjectStoreOptions {
   readonly create?: boolean | undefined;
   /** The most file operations at once; 32 by default. */
   readonly concurrency?: number | undefined;
-  /** Tells the age of temporary files; the machine's clock by default. */
+  /** Tells the age of temporary files, and when open ones are closed; the machine's clock by default. */
   readonly clock?: Clock | undefined;
   /** Names temporary files; the machine's randomness by default. */
   readonly random?: Random | undefined;
@@ -50,7 +51,9 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
   const name = `file:${root}`;
   const counters = zeroCounters();
   const sync = directorySync();
-  const tree = blobTree(root, options.create === true, sync, options.clock ?? systemClock);
+  const clock = options.clock ?? systemClock;
+  const tree = blobTree(root, options.create === true, sync, clock);
+  const openFiles = new OpenFiles(clock, (key) => blobPath(root, key));
   const files = new NewFiles(options.random ?? systemRandom);
   const places = limiter(options.concurrency ?? 32);
 
@@ -96,6 +99,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
     name,
     counters,
     releasesBytes: true,
+    isLocal: true,
     put: (key, bytes, ifAbsent, signal) => {
       const path = blobPath(root, key);
       return run(path, signal, async () => {
@@ -113,20 +117,21 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
         }
       });
     },
-    get: (key, offset, length, signal) => {
-      const path = blobPath(root, key);
-      return run(path, signal, async () => {
+    async get(key, offset, length, signal) {
+      const endOf = (size: number): number => rangeEnd(key, size, offset, length);
+      const read = (): Promise<Uint8Array> => {
         counters.gets += 1;
-        try {
-          const bytes = await readRange(path, (size) => rangeEnd(key, size, offset, length), offset);
-          counters.bytesGot += bytes.length;
-          return bytes;
-        } catch (error) {
-          if (!isMissing(error)) throw error;
-          await tree.checkRoot();
-          throw absentError(name, key, error);
-        }
-      });
+        return openFiles.read(key, { offset, endOf, isPart: length !== Infinity });
+      };
+      try {
+        const bytes = await places.run(read, signal);
+        counters.bytesGot += bytes.length;
+        return bytes;
+      } catch (error) {
+        if (!isMissing(error)) throw fileError(error, root, blobPath(root, key));
+        await run(root, undefined, () => tree.checkRoot());
+        throw absentError(name, key, error);
+      }
     },
     head: (key, signal) => {
       const path = blobPath(root, key);
@@ -156,7 +161,9 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
         throw fileError(error, root, root);
       }
     },
-    close: () => files.close(),
+    async close() {
+      await Promise.all([files.close(), openFiles.close()]);
+    },
   });
 }
 

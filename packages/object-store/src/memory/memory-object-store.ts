@@ -37,6 +37,7 @@ export function memoryObjectStore(options: MemoryObjectStoreOptions = {}): Objec
     name,
     counters,
     releasesBytes: true,
+    isLocal: true,
     put: (key, bytes, ifAbsent, signal) => {
       const copy = new Uint8Array(bytes); // Not `slice`: on a Buffer that is a view.
       return step(signal, () => {

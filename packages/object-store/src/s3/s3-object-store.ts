@@ -36,6 +36,7 @@ export function s3ObjectStore(options: S3ObjectStoreOptions): ObjectStore {
     name: connection.place.name,
     counters,
     releasesBytes: false,
+    isLocal: false,
     put: (key, bytes, ifAbsent, signal) => {
       const large = bytes.length > MULTIPART_ABOVE_BYTES;
       const write = ifAbsent || large ? s3Write(connection, reads, random, key, ifAbsent) : undefined;

@@ -4,8 +4,10 @@ import { randomBytes } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { systemClock } from '@clortho/base';
 import { expect, test } from 'vitest';
-import { readRange, writeDurably } from '../../src/file/file-bytes.ts';
+import { writeDurably } from '../../src/file/file-bytes.ts';
+import { OpenFiles } from '../../src/file/open-files.ts';
 import { temporaryDirectory } from '../fixture.ts';
 
 const PART = 4 * 1024 * 1024;
@@ -39,7 +41,11 @@ test('a file that takes long to open holds up nobody but who reads it', async ()
   execFileSync('sh', ['-c', 'mkfifo "$0"', pipe]);
   const wasHeldUp = new Uint8Array(new SharedArrayBuffer(1));
   const rescue = new Worker(RESCUE, { eval: true, workerData: { pipe, wasHeldUp } });
-  const called = readRange(pipe, (size) => size, 0);
+  const called = new OpenFiles(systemClock, () => pipe).read('key', {
+    offset: 0,
+    endOf: (size) => size,
+    isPart: false,
+  });
   await new Promise(setImmediate);
   expect(wasHeldUp[0]).toBe(0);
   const writer = openSync(pipe, 'r+');

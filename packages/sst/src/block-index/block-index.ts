@@ -102,13 +102,14 @@ export class BlockIndex {
     return firstBlock + countBefore(firstKeys, firstTimestamps, key, timestamp, true) - 1;
   }
 
+  /** Tells whether the block after this one begins with a key. Throws as {@link partitionOf}. */
+  nextBeginsWith(ordinal: number, key: Uint8Array): boolean {
+    return ordinal + 1 < this.blocks && this.#compareFirst(ordinal + 1, key) === 0;
+  }
+
   /** Tells whether a key is the first of the next block and not of this one. Throws as {@link partitionOf}. */
   isFollowedBy(ordinal: number, key: Uint8Array): boolean {
-    return (
-      ordinal + 1 < this.blocks &&
-      this.#compareFirst(ordinal + 1, key) === 0 &&
-      this.#compareFirst(ordinal, key) < 0
-    );
+    return this.nextBeginsWith(ordinal, key) && this.#compareFirst(ordinal, key) < 0;
   }
 
   /** Tells whether all keys of a block are below `key`, as far as the index knows. Throws as {@link partitionOf}. */

@@ -27,6 +27,8 @@ export interface Integers {
 }
 
 const UINT32_END = 0x1_0000_0000;
+/** By width; to raise 2 to a power takes as long as a short column. */
+const DELTA_ENDS = Array.from({ length: 7 }, (_, width) => 2 ** (8 * width));
 /** The width of numbers that are stored themselves. */
 const DOUBLE = 8;
 
@@ -80,7 +82,7 @@ export function decodeIntegers(
   const values = room === undefined ? new Float64Array(count) : room(count);
   readDeltas(bytes, start, width, values, count, base);
   // Most columns cannot be out of bounds, whatever their deltas are.
-  if (width > 6 || !Number.isInteger(base) || base < least || base + 2 ** (8 * width) > most) {
+  if (width > 6 || !Number.isInteger(base) || base < least || base + (DELTA_ENDS[width] as number) > most) {
     if (width === 7 && hasLargeDelta(bytes, start, count))
       throw corruptSection(section, 'delta out of bounds');
     checkBounds(section, values, count, least, most);
@@ -105,6 +107,14 @@ export function integerAt(column: Integers, index: number): number {
   return column.values === undefined ? column.constant : (column.values[index] as number);
 }
 
+/** Returns the sum of the numbers of the rows `[from, to)`. */
+export function sumOf({ values, constant }: Integers, from: number, to: number): number {
+  if (values === undefined) return constant * (to - from);
+  let sum = 0;
+  for (let index = from; index < to; index += 1) sum += values[index] as number;
+  return sum;
+}
+
 /**
  * Turns lengths into starts: writes `count + 1` of them, the first being `start`, to `target[at]`, `target[at + stride]`
  * and so on.
@@ -122,10 +132,7 @@ export function writeStarts(
   stride: number,
 ): void {
   const { values, constant } = lengths;
-  let end = start;
-  if (values === undefined) end += constant * count;
-  else for (let index = 0; index < count; index += 1) end += values[index] as number;
-  if (end > most) throw corruptSection(section, 'lengths exceed the block');
+  if (start + sumOf(lengths, 0, count) > most) throw corruptSection(section, 'lengths exceed the block');
   let to = at;
   let offset = start;
   target[to] = offset;

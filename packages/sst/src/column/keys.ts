@@ -120,9 +120,7 @@ export function encodeKeys(sink: ByteSink, bytes: Uint8Array, offsets: Int32Arra
  */
 export function decodeKeys(section: Section, count: number, keyBytesMax: number, memory?: WorkMemory): Keys {
   const bundles = Math.ceil(count / BUNDLE_ROWS);
-  const shared = takeVarint(section, keyBytesMax);
-  const bundleLengths = decodeIntegers(section, bundles, 0, keyBytesMax, bundleRoom);
-  const suffixLengths = decodeIntegers(section, count, 0, keyBytesMax, suffixRoom);
+  const { shared, bundleLengths, suffixLengths } = decodeKeyLengths(section, count, keyBytesMax);
   let stored = shared;
   let expanded = 0;
   /** The length of all keys, as long as they have one. */
@@ -163,6 +161,23 @@ export function decodeKeys(section: Section, count: number, keyBytesMax: number,
   for (let row = 0, at = (count + 1) * ROW_NUMBERS; row < count; row += FENCE_ROWS, at += 1)
     place.table[at] = place.table[row * ROW_NUMBERS] as number;
   return keys;
+}
+
+/**
+ * Decodes what a column of `count` keys has before their bytes, into scratch arrays.
+ *
+ * @throws {ClorthoError} `CLORTHO_CORRUPT`.
+ */
+export function decodeKeyLengths(
+  section: Section,
+  count: number,
+  keyBytesMax: number,
+): { readonly shared: number; readonly bundleLengths: Integers; readonly suffixLengths: Integers } {
+  return {
+    shared: takeVarint(section, keyBytesMax),
+    bundleLengths: decodeIntegers(section, Math.ceil(count / BUNDLE_ROWS), 0, keyBytesMax, bundleRoom),
+    suffixLengths: decodeIntegers(section, count, 0, keyBytesMax, suffixRoom),
+  };
 }
 
 const bundleRoom = (count: number): Float64Array => scratchNumbers(SCRATCH.bundleLengths, count);

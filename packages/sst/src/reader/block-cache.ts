@@ -7,6 +7,8 @@ export interface BlockCache {
   get(key: number): Block | undefined;
   /** Tells whether a block is there, without using it. */
   has(key: number): boolean;
+  /** Tells whether a block that was missed, and weighs about so much, is worth decoding and keeping. Without this, all are. */
+  admits?(key: number, weight: number): boolean;
   /** Returns a block that is there, or loads it; concurrent calls for one key may share a load. */
   load(key: number, load: () => Promise<Block>): Promise<Block>;
   /** Offers a block. */

@@ -9,10 +9,12 @@
 import { abortedError, copyBytes, shared, throwIfAborted } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import { decodeBlock } from '../block/decode-block.ts';
+import { pickVersions } from '../block/pick-versions.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import { integerAt } from '../column/integers.ts';
 import { decodeStoredBlock } from '../file/stored-block.ts';
 import { BLOCKS_MAX } from '../limits.ts';
+import type { Row } from '../row.ts';
 import type { BlockCache } from './block-cache.ts';
 import { checkPlace } from './check-place.ts';
 import { JoinedReads, type Stretch } from './joined-reads.ts';
@@ -81,6 +83,42 @@ export class BlockReader {
       cache.load(this.#firstCacheKey + ordinal, () => this.#fetchJoined(ordinal)),
       signal,
     );
+  }
+
+  /**
+   * Reads a block past the cache, for {@link pick}, if nobody would keep it. `undefined`, at once or later, says that it had better be loaded:
+   * the cache wants it, or it lies far away.
+   */
+  readPassing(ordinal: number, signal: AbortSignal | undefined): Promise<Uint8Array | undefined> | undefined {
+    if (this.#cache === undefined) return this.read(ordinal, ordinal + 1, signal);
+    if (this.#source?.readNear === undefined) return undefined;
+    const { index } = this.#tail;
+    const { firstBlock, rawBytes } = index.partitionOf(ordinal);
+    const weight = integerAt(rawBytes, ordinal - firstBlock);
+    if (this.#cache.admits?.(this.#firstCacheKey + ordinal, weight) !== false) return undefined;
+    throwIfAborted(signal);
+    const offset = index.offsetAt(ordinal);
+    return unlessAborted(this.#source.readNear(offset, index.endAt(ordinal) - offset), signal);
+  }
+
+  /** Returns what {@link pickVersions} does of a block as it is stored. */
+  pick(ordinal: number, stored: Uint8Array, key: Uint8Array, asOf: number): Row[] {
+    const { index, origin, timestamp } = this.#tail;
+    const { firstBlock, rawBytes, rows } = index.partitionOf(ordinal);
+    const entry = ordinal - firstBlock;
+    try {
+      const section = decodeStoredBlock(
+        stored,
+        integerAt(rawBytes, entry),
+        index.offsetAt(ordinal),
+        origin,
+        true,
+      );
+      return pickVersions(section, { rows: integerAt(rows, entry), timestamp }, key, asOf);
+    } catch (error) {
+      this.#distrust();
+      throw error;
+    }
   }
 
   /** Reads the stored bytes of the blocks `[first, end)`, past the cache. */
@@ -192,9 +230,7 @@ export class BlockReader {
     try {
       return this.#decoded(ordinal, bytes, bytesOffset, passing, memory);
     } catch (error) {
-      // Whoever tries again reads again.
-      this.#held.clear();
-      this.#source?.distrust?.();
+      this.#distrust();
       throw error;
     }
   }
@@ -208,6 +244,12 @@ export class BlockReader {
   warm(bytes: Uint8Array, first: number, end: number): void {
     if (this.#cache === undefined) return;
     for (let ordinal = first; ordinal < end; ordinal += 1) this.keep(ordinal, bytes, 0);
+  }
+
+  /** Whoever tries again reads again. */
+  #distrust(): void {
+    this.#held.clear();
+    this.#source?.distrust?.();
   }
 
   #decoded(

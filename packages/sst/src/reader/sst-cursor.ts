@@ -25,7 +25,7 @@ import type { BlockIndex } from '../block-index/block-index.ts';
 import type { MayMatch } from '../collector/collector.ts';
 import { integerAt } from '../column/integers.ts';
 import type { BlockCursor } from '../cursor/block-cursor.ts';
-import { BLOCKED, END, NEVER, PUT, ROW, type RowKind, type Step } from '../row.ts';
+import { BLOCKED, END, NEVER, PUT, ROW, type Row, type RowKind, type Step } from '../row.ts';
 import type { BlockReader } from './block-reader.ts';
 import type { SstCursorOptions } from './cursor-options.ts';
 import { ReadAhead } from './read-ahead.ts';
@@ -86,6 +86,8 @@ export class SstCursor implements BlockCursor {
   #wishKey: Uint8Array = EMPTY_BYTES;
   #wishTimestamp = 0;
   #wishRows = 1;
+  /** The versions that are still to be shown after {@link loadKey}, the oldest first, if it has entered no block. */
+  #picked: Row[] | undefined;
 
   /** Made by {@link Sst.cursor}; returns to `pool`, if there is one, when it is released. */
   constructor(
@@ -161,7 +163,7 @@ export class SstCursor implements BlockCursor {
     if (block !== undefined) {
       const row = this.#visible(block, this.#row + 1, 1);
       if (row < this.#rowEnd) return this.#show(block, row);
-    }
+    } else if (this.#picked !== undefined) return this.#showPicked(this.#picked.pop());
     return this.nextBlock();
   }
 
@@ -193,11 +195,31 @@ export class SstCursor implements BlockCursor {
     return this.#arrive(ordinal, this.#wish);
   }
 
+  /**
+   * As {@link load}, for whoever sought a key with a cursor without options and wants nothing but its versions, down to the first that is no
+   * operand: {@link next} may come to {@link END} behind those. A block that nobody would keep is not decoded for them.
+   */
+  async loadKey(signal?: AbortSignal): Promise<Step> {
+    const [ordinal, key] = [this.#wishOrdinal, this.#wishKey];
+    const isInBlock =
+      this.#waiting && this.#wish === LOWER_BOUND && !this.#index.nextBeginsWith(ordinal, key);
+    const reading = isInBlock ? this.#blocks.readPassing(ordinal, signal) : undefined;
+    // Without a wait if there is none: blocks are one read only if they are asked for at the same moment.
+    const stored = reading && (await reading);
+    if (stored === undefined) return this.load(signal);
+    const versions = this.#blocks.pick(ordinal, stored, key, this.#wishTimestamp);
+    this.#leave(this.#endBlock);
+    this.#waiting = false;
+    this.#picked = versions.reverse();
+    return this.#showPicked(versions.pop());
+  }
+
   /** Gives the cursor back: it must not be used afterwards. What its positions showed stays valid. */
   release(): void {
     this.#block = undefined;
     this.#ordinal = this.#firstBlock - 1;
     this.#waiting = false;
+    this.#picked = undefined;
     this.blocksSkipped = 0;
     this.blocksRead = 0;
     this.#ahead.clear();
@@ -213,6 +235,7 @@ export class SstCursor implements BlockCursor {
     let skipped = 0;
     this.#waiting = false;
     this.#isPassing = false;
+    this.#picked = undefined;
     for (;;) {
       if (ordinal < this.#firstBlock || ordinal >= this.#endBlock) return this.#leave(ordinal);
       const backward = wish === LAST || wish === BEFORE;
@@ -281,6 +304,20 @@ export class SstCursor implements BlockCursor {
     this.valueBytes = block.valueBytes;
     this.valueStart = block.valueStartAt(row);
     this.valueEnd = block.valueStartAt(row + 1);
+    return ROW;
+  }
+
+  #showPicked(row: Row | undefined): Step {
+    if (row === undefined) return END;
+    this.keyBytes = row.key;
+    this.keyStart = 0;
+    this.keyEnd = row.key.length;
+    this.timestamp = row.timestamp;
+    this.endTimestamp = row.endTimestamp ?? NEVER;
+    this.kind = row.kind;
+    this.valueBytes = row.value;
+    this.valueStart = 0;
+    this.valueEnd = row.value.length;
     return ROW;
   }
 

@@ -187,7 +187,7 @@ export class Sst {
     const cursor = this.cursor();
     try {
       let step = cursor.seek(owned, asOf);
-      while (step === BLOCKED) step = await cursor.load(signal);
+      while (step === BLOCKED) step = await cursor.loadKey(signal);
       return step === ROW ? this.#visible(cursor, owned, asOf) : undefined;
     } finally {
       cursor.release();
