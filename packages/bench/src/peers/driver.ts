@@ -35,6 +35,8 @@ export interface Opening {
   readonly durable: boolean;
   /** How long superseded values stay readable, for stores that keep any; remembered from the first opening on. */
   readonly keepMs: number;
+  /** For blocks, if the store takes a figure; {@link CACHE_BYTES} by default. */
+  readonly cacheBytes?: number;
 }
 
 /** An open store. */

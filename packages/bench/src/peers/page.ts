@@ -22,6 +22,8 @@ const ABOUT = [
     'round by round, after a warm-up. Keys have 16 bytes, values 100, half of them noise; batches have 1,000 rows; stores that ' +
     'take a figure have 256 MiB for blocks. Every answer is checked: a value belongs to its key, a scan has all rows. Point ' +
     'reads ask for 65,536 keys, drawn from all, again and again, and scans of 50 begin at them. Figures are medians of the rounds.',
+  'With a tenth cached, stores that take a figure have a tenth of the bytes of all rows, and any row is asked for. The system has all ' +
+    'files in memory: LMDB and LevelDB map them, and Clortho reads a block on another thread. LMDB, rocksdb-native and SlateDB are given no figure.',
   'Scans of 50 give every row to the caller as a key and a value. Clortho does that in two lines, row by row and in chunks; the ' +
     'others have their fastest call in both, which is a batch or a synchronous iterator.',
   'What is durable: LevelDB and RocksDB with `sync`, SQLite with `synchronous = FULL`, LMDB once `flushed` resolves, ' +

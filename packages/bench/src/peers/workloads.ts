@@ -48,6 +48,7 @@ export type GroupName =
   | 'durable-1'
   | 'fillrandom'
   | 'reads'
+  | 'small-cache'
   | 'ycsb'
   | 'reopen'
   | 'overwrites'
@@ -120,6 +121,15 @@ export const GROUPS: readonly Group[] = [
       { ...rate('scan-50', 'scans of 50; Clortho: `for await`', 'scans'), rounds: 21 },
       { ...rate('scan-50-chunks', 'scans of 50 in chunks', 'scans'), rounds: 7 },
     ],
+  },
+  {
+    name: 'small-cache',
+    durable: false,
+    needsDisk: true,
+    loaded: 'shared',
+    rounds: 3,
+    module: './run/small-cache-process.js',
+    workloads: [rate('get-cold', 'get any row, a tenth cached, 64 callers', 'gets')],
   },
   {
     name: 'ycsb',

@@ -30,12 +30,16 @@ interface SqliteModule {
 const KIB = 1024;
 
 /** Opens it. */
-export async function openBetterSqlite3({ folder, durable }: Opening): Promise<Driver> {
+export async function openBetterSqlite3({
+  folder,
+  durable,
+  cacheBytes = CACHE_BYTES,
+}: Opening): Promise<Driver> {
   const { default: Database } = await loadPeer<SqliteModule>('better-sqlite3');
   const db = new Database(join(folder, 'sqlite.db'));
   db.pragma('journal_mode = WAL');
   db.pragma(`synchronous = ${durable ? 'FULL' : 'OFF'}`);
-  db.pragma(`cache_size = -${CACHE_BYTES / KIB}`);
+  db.pragma(`cache_size = -${Math.ceil(cacheBytes / KIB)}`);
   db.exec('create table if not exists kv (key blob primary key, value blob) without rowid');
   const insert = db.prepare('insert or replace into kv values (?, ?)');
   const select = db.prepare('select value from kv where key = ?').pluck();

@@ -12,12 +12,16 @@ interface ClassicLevelModule {
 const HIGH_WATER_BYTES = 2 ** 20;
 
 /** Opens it. */
-export async function openClassicLevel({ folder, durable }: Opening): Promise<Driver> {
+export async function openClassicLevel({
+  folder,
+  durable,
+  cacheBytes = CACHE_BYTES,
+}: Opening): Promise<Driver> {
   const { ClassicLevel } = await loadPeer<ClassicLevelModule>('classic-level');
   const db = new ClassicLevel(join(folder, 'level'), {
     keyEncoding: 'buffer',
     valueEncoding: 'buffer',
-    cacheSize: CACHE_BYTES,
+    cacheSize: cacheBytes,
   });
   await db.open();
   const write = (rows: readonly Row[]): Promise<unknown> => {

@@ -3,9 +3,12 @@ import { NOT_RESIDENT, type OpenOptions, open, type ScanChunk, type Store } from
 import { CACHE_BYTES, type Driver, type Look, type Opening } from '../driver.ts';
 
 /** Opens it; kernels change some of its options. */
-export async function openClortho({ folder, keepMs }: Opening, changed: OpenOptions = {}): Promise<Driver> {
+export async function openClortho(
+  { folder, keepMs, cacheBytes = CACHE_BYTES }: Opening,
+  changed: OpenOptions = {},
+): Promise<Driver> {
   const families = { default: { retention: { keepMs } } };
-  return driverOf(await open(`file:${folder}`, { cacheBytes: CACHE_BYTES, families, ...changed }));
+  return driverOf(await open(`file:${folder}`, { cacheBytes, families, ...changed }));
 }
 
 /** Drives an open store, wherever it is. */

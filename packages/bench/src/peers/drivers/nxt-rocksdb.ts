@@ -43,10 +43,14 @@ interface RocksModule {
 const HIGH_WATER_BYTES = 2 ** 20;
 
 /** Opens it. */
-export async function openNxtRocksdb({ folder, durable }: Opening): Promise<Driver> {
+export async function openNxtRocksdb({
+  folder,
+  durable,
+  cacheBytes = CACHE_BYTES,
+}: Opening): Promise<Driver> {
   const { RocksLevel } = await loadPeer<RocksModule>('@nxtedition/rocksdb');
   const encodings = { keyEncoding: 'buffer', valueEncoding: 'buffer' };
-  const db = new RocksLevel(join(folder, 'rocks'), { ...encodings, cacheSize: CACHE_BYTES });
+  const db = new RocksLevel(join(folder, 'rocks'), { ...encodings, cacheSize: cacheBytes });
   await db.open();
   const write = async (rows: readonly Row[]): Promise<unknown> => {
     const batch = db.batch();

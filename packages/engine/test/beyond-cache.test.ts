@@ -1,0 +1,116 @@
+/** Point reads of more rows than the cache holds: a block that lies near is decoded and kept only once it is asked for again. */
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type OpenOptions, open } from '../src/index.ts';
+import { codeOf, text } from './support/answers.ts';
+import { newBackends, objectKeys } from './support/backends.ts';
+import { temporaryDirectory } from './support/temporary-directory.ts';
+
+const ROWS = 20_000;
+/** No two rows that are so far apart share a block. */
+const APART = 100;
+const CACHE_BYTES = 64 * 1024;
+const quiet: OpenOptions = {
+  compaction: 'manual',
+  refreshMs: 1e9,
+  tuning: { threads: 0, blockBytes: 1024, headFileBytes: 0 },
+  families: { default: { merge: 'append' } },
+};
+
+const keyOf = (row: number): string => `key/${String(row).padStart(6, '0')}`;
+const valueOf = (row: number): string => `the value of row ${row}`;
+const farApart = (from: number): number[] =>
+  Array.from({ length: (ROWS - from) / APART }, (_, at) => from + at * APART + 7);
+
+/** A handle on a store of many blocks, whose cache is full of the first rows. */
+async function newScene(place: 'local' | 'far' | 'far, cached on disk') {
+  const backends = newBackends();
+  const writer = await open('memory:', { ...quiet, ...backends });
+  const rows = Array.from({ length: ROWS }, (_, row) => row);
+  const before = await writer.write(
+    rows.map((row) => ({ type: 'put', key: keyOf(row), value: valueOf(row) })),
+  );
+  await writer.compact();
+  await writer.close();
+  const isCached = place === 'far, cached on disk';
+  const store = await open('memory:', {
+    ...quiet,
+    registers: backends.registers,
+    objects: { ...backends.objects, isLocal: place === 'local' },
+    cacheBytes: CACHE_BYTES,
+    diskCache: isCached ? { directory: await temporaryDirectory(), bytesMax: 2 ** 25 } : undefined,
+  });
+  onTestFinished(() => store.close());
+  if (isCached) await store.warm();
+  for await (const _ of store.scan({ limit: ROWS / 4 }));
+  /** Returns how many requests `work` made, and how many blocks it brought into the cache. */
+  const costOf = async (work: () => Promise<unknown>) => {
+    const first = await store.stats();
+    const { gets } = first.objects;
+    await work();
+    const { objects, blockCache } = await store.stats();
+    return { gets: objects.gets - gets, kept: blockCache.inserted - first.blockCache.inserted };
+  };
+  const read = async (rows: readonly number[]): Promise<void> => {
+    for (const row of rows) expect(text(await store.get(keyOf(row)))).toBe(valueOf(row));
+  };
+  return { backends, store, before, costOf, read };
+}
+
+describe('rows that are read once', () => {
+  const rows = farApart(ROWS / 2);
+
+  it.each([
+    { place: 'local', gets: rows.length },
+    { place: 'far, cached on disk', gets: 0 },
+  ] as const)('push hardly a block out where they lie near: $place', async ({ place, gets }) => {
+    const { costOf, read } = await newScene(place);
+    const cost = await costOf(() => read(rows));
+    // A key that begins a block is looked for in the one before as well.
+    expect(cost.kept).toBeLessThan(rows.length / 10);
+    expect(cost.gets).toBeLessThanOrEqual(1.1 * gets);
+  });
+
+  it('are kept where to ask again takes a request', async () => {
+    const { costOf, read } = await newScene('far');
+    expect((await costOf(() => read(rows))).kept).toBeGreaterThanOrEqual(rows.length);
+  });
+});
+
+describe('a block that lies near', () => {
+  const first = ROWS / 2 + 7;
+  const neighbours = [first, first + 1, first + 2, first + 3];
+
+  it('is kept from the second of its rows on', async () => {
+    const { costOf, read } = await newScene('local');
+    expect(await costOf(() => read(neighbours))).toEqual({ gets: 2, kept: 1 });
+  });
+
+  it('is read twice for any number of callers, and once for one `getMany`', async () => {
+    const { costOf, read, store } = await newScene('local');
+    expect(await costOf(() => Promise.all(neighbours.map((row) => read([row]))))).toEqual({
+      gets: 2,
+      kept: 1,
+    });
+    const others = neighbours.map((row) => keyOf(row + ROWS / 4));
+    expect(await costOf(() => store.getMany(others))).toEqual({ gets: 1, kept: 1 });
+  });
+
+  it('gives what operands are folded onto, the past, and that a key is not there', async () => {
+    const { store, before } = await newScene('local');
+    const rows = farApart(ROWS / 2);
+    await store.write(rows.map((row) => ({ type: 'merge', key: keyOf(row), value: '!' })));
+    const keys = rows.map(keyOf);
+    expect((await store.getMany(keys)).map(text)).toEqual(rows.map((row) => `${valueOf(row)}!`));
+    await store.compact();
+    for await (const _ of store.scan({ limit: ROWS / 4 }));
+    expect((await store.getMany(keys, { asOf: before.timestamp })).map(text)).toEqual(rows.map(valueOf));
+    const absent = Array.from({ length: ROWS / 2 }, (_, row) => `${keyOf(ROWS / 2 + row)}x`);
+    expect((await store.getMany(absent)).filter((value) => value !== undefined)).toEqual([]);
+  });
+
+  it('is an error if its file is gone', async () => {
+    const { backends, store } = await newScene('local');
+    await backends.objects.delete(await objectKeys(backends.objects, 'sst/'));
+    expect(await codeOf(() => store.get(keyOf(first)))).toBe('CLORTHO_CORRUPT');
+  });
+});
