@@ -23,7 +23,7 @@ import { Doorkeeper } from './doorkeeper.ts';
 import { s3Fifo } from './s3-fifo.ts';
 
 /** Of keys that were not admitted, this many for each cached value are remembered. More let in what is not read again; fewer are slow to follow a change. */
-const DOOR_SHARE = 1 / 4;
+const DOOR_SHARE = 1 / 2;
 
 /** How large the cache is and how it measures values. */
 export interface BlockCacheOptions<V> {
@@ -63,7 +63,7 @@ export interface BlockCache<V> {
   has(key: number): boolean;
   /**
    * Tells whether a value that was missed is worth making, for callers that can do without it for less: there is room for twice `weight`, it is
-   * there or on its way by now, or this was asked of its key lately, which is a quarter to a half as many calls ago as there are values.
+   * there or on its way by now, or its key was refused before and is still remembered. The sooner a key comes back, the likelier that is.
    */
   admits(key: number, weight: number): boolean;
   /**

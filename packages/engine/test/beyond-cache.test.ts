@@ -22,7 +22,7 @@ const farApart = (from: number): number[] =>
   Array.from({ length: (ROWS - from) / APART }, (_, at) => from + at * APART + 7);
 
 /** A handle on a store of many blocks, whose cache is full of the first rows. */
-async function newScene(place: 'local' | 'far' | 'far, cached on disk') {
+async function newScene(place: 'local' | 'far' | 'far, cached on disk' | 'far, the disk is broken') {
   const backends = newBackends();
   const writer = await open('memory:', { ...quiet, ...backends });
   const rows = Array.from({ length: ROWS }, (_, row) => row);
@@ -32,12 +32,13 @@ async function newScene(place: 'local' | 'far' | 'far, cached on disk') {
   await writer.compact();
   await writer.close();
   const isCached = place === 'far, cached on disk';
+  const directory = isCached ? await temporaryDirectory() : '/dev/null/cache';
   const store = await open('memory:', {
     ...quiet,
     registers: backends.registers,
     objects: { ...backends.objects, isLocal: place === 'local' },
     cacheBytes: CACHE_BYTES,
-    diskCache: isCached ? { directory: await temporaryDirectory(), bytesMax: 2 ** 25 } : undefined,
+    diskCache: place.includes('disk') ? { directory, bytesMax: 2 ** 25 } : undefined,
   });
   onTestFinished(() => store.close());
   if (isCached) await store.warm();
@@ -73,6 +74,21 @@ describe('rows that are read once', () => {
   it('are kept where to ask again takes a request', async () => {
     const { costOf, read } = await newScene('far');
     expect((await costOf(() => read(rows))).kept).toBeGreaterThanOrEqual(rows.length);
+  });
+});
+
+describe('blocks next to each other are one request', () => {
+  const adjacent = Array.from({ length: 20 }, (_, at) => keyOf(ROWS / 2 + 7 + 15 * at));
+
+  it('for a `getMany`, also where they lie near', async () => {
+    const { costOf, store } = await newScene('local');
+    expect((await costOf(() => store.getMany(adjacent))).gets).toBe(1);
+  });
+
+  it('for gets at the same moment, where the disk has failed', async () => {
+    const { costOf, store } = await newScene('far, the disk is broken');
+    const { gets } = await costOf(() => Promise.all(adjacent.map((key) => store.get(key))));
+    expect(gets).toBeLessThan(adjacent.length / 4);
   });
 });
 

@@ -31,6 +31,13 @@ class Running {
   place = 0;
 }
 
+/** Lookups that wait for the same. */
+interface Group {
+  readonly waiting: readonly Running[];
+  /** It is one, and none waits for a block next to its own. */
+  readonly isAlone: boolean;
+}
+
 /** See the module. One call at a time. */
 export class Lookups<T> {
   readonly #values: (T | undefined)[];
@@ -64,17 +71,17 @@ export class Lookups<T> {
     while (this.#blocked.length > 0) {
       const groups = byLoad(this.#blocked);
       this.#blocked = [];
-      await overlapping(groups.length, GETS_IN_FLIGHT_MAX, (at) => this.#load(groups[at] as Running[]));
+      await overlapping(groups.length, GETS_IN_FLIGHT_MAX, (at) => this.#load(groups[at] as Group));
     }
   }
 
   /** Waits only where it has to: groups that were loaded together end together, and the next ones ask at one moment. */
-  async #load(group: readonly Running[]): Promise<void> {
+  async #load({ waiting, isAlone }: Group): Promise<void> {
     throwIfAborted(this.#signal);
-    await allEnded(group.map(({ lookup }) => lookup.load(group.length === 1, this.#signal)));
+    await allEnded(waiting.map(({ lookup }) => lookup.load(isAlone, this.#signal)));
     const turn = this.#turns.goOn(KEYS_PER_LOAD);
     if (turn !== undefined) await turn;
-    for (const running of group) {
+    for (const running of waiting) {
       const pause = this.#goOn(running);
       if (pause !== undefined) await pause;
     }
@@ -98,7 +105,7 @@ export class Lookups<T> {
 }
 
 /** Returns those that wait for the same, file by file in the order of the blocks. */
-function byLoad(blocked: readonly Running[]): Running[][] {
+function byLoad(blocked: readonly Running[]): Group[] {
   const files = new Map<string | undefined, Map<number, Running[]>>();
   for (const running of blocked) {
     const { file, block } = running.lookup;
@@ -109,6 +116,11 @@ function byLoad(blocked: readonly Running[]): Running[][] {
     else group.push(running);
   }
   return [...files.values()].flatMap((blocks) =>
-    [...blocks].sort(([left], [right]) => left - right).map(([, group]) => group),
+    [...blocks]
+      .sort(([left], [right]) => left - right)
+      .map(([block, waiting]) => ({
+        waiting,
+        isAlone: waiting.length === 1 && !blocks.has(block - 1) && !blocks.has(block + 1),
+      })),
   );
 }

@@ -77,11 +77,6 @@ export class StoredFiles {
     return this.#context.objects.releasesBytes === true;
   }
 
-  /** Whether bytes of files may lie on this machine. */
-  get hasNear(): boolean {
-    return this.#context.disk !== undefined || this.#context.objects.isLocal === true;
-  }
-
   /** The counters of the cache on disk, if there is one. */
   get diskStats(): DiskCacheStats | undefined {
     return this.#context.disk?.stats();
@@ -110,11 +105,13 @@ export class StoredFiles {
     }
   }
 
-  /** Returns exactly `length` bytes if they lie on this machine, else `undefined`; for stores that {@link hasNear}. */
-  readNear(file: StoredFile, offset: number, length: number): Promise<Uint8Array | undefined> {
-    const { disk } = this.#context;
-    if (file.content !== undefined || this.#leaving.has(file.id)) return Promise.resolve(undefined);
-    return disk?.get(this.#cached(file), offset, length) ?? this.#get(file.id, offset, length);
+  /** Returns exactly `length` bytes if they lie on this machine, else `undefined`: at once, unless the disk has to be asked. */
+  readNear(file: StoredFile, offset: number, length: number): Promise<Uint8Array | undefined> | undefined {
+    const { disk, objects } = this.#context;
+    if (file.content !== undefined || this.#leaving.has(file.id)) return undefined;
+    // One that takes nothing in would lack most, and requests for what it lacks would not be joined any more.
+    if (disk?.stats().state === 'on') return disk.get(this.#cached(file), offset, length);
+    return objects.isLocal === true ? this.#get(file.id, offset, length) : undefined;
   }
 
   /** Returns exactly `length` bytes that nobody will ask for again. */

@@ -242,7 +242,7 @@ export class Tables {
     const file: StoredFile = { id, bytes, content };
     return {
       read: (offset, length, signal) => files.read(file, offset, length, signal),
-      readNear: files.hasNear ? (offset, length) => files.readNear(file, offset, length) : undefined,
+      readNear: (offset, length) => files.readNear(file, offset, length),
       distrust: () => files.distrust(file),
     };
   }

@@ -114,6 +114,8 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
         } catch (error) {
           if (ifAbsent && isSystemError(error, 'EEXIST')) throw presentError(name, key, error);
           throw error;
+        } finally {
+          openFiles.forget(key);
         }
       });
     },
@@ -151,6 +153,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
       await run(root, signal, () => tree.checkRoot());
       const paths = keys.map((key) => blobPath(root, key));
       await Promise.all(paths.map((path) => run(path, signal, () => remove(path))));
+      for (const key of keys) openFiles.forget(key);
     },
     async *list(prefix, after, signal) {
       counters.lists += 1;

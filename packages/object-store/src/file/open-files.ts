@@ -5,17 +5,19 @@
  *                   └─no──▶ open ──▶ keep, if there is room ──▶ all are let go of within a second
  *
  * Invariants:
- * - A blob that was deleted or replaced, by whomever, is not read from a file that was kept.
+ * - A file that was deleted or replaced, by whomever, is not read because it was kept. That a directory above it was moved shows within a second.
  * - A file is closed once it is neither kept nor read, and never before. So the space of a deleted one is free within a second.
  */
 import { close, fstatSync, open, type Stats } from 'node:fs';
 import { promisify } from 'node:util';
 import type { Clock } from '@clortho/base';
 import { readRange } from './file-bytes.ts';
+import { isSystemError } from './file-error.ts';
 
-/** For how long files are kept, and how many. */
+/** For how long files are kept, and how many by all stores of a thread together. */
 export const KEPT_MS = 1000;
 export const KEPT_FILES_MAX = 128;
+let keptFiles = 0;
 
 // On a thread, both: nobody may have looked up the path for long, and the last to close a deleted file waits until its space is free.
 const openFile = promisify(open);
@@ -64,25 +66,33 @@ export class OpenFiles {
     try {
       return await readRange(file, range.offset, range.endOf(file.opened.size));
     } catch (error) {
-      if (this.#kept.get(key) === file) this.#forget(key);
+      if (this.#kept.get(key) === file) this.forget(key);
       throw error;
     } finally {
       this.#release(file);
     }
   }
 
+  /** Lets go of the file of a blob. */
+  forget(key: string): void {
+    const file = this.#kept.get(key);
+    if (file === undefined) return;
+    this.#kept.delete(key);
+    keptFiles -= 1;
+    this.#release(file);
+  }
+
   /** Closes the files that nobody reads, and keeps none from now on. */
-  async close(): Promise<void> {
+  close(): Promise<void> {
     this.#closed.abort();
-    this.#forgetAll();
-    await Promise.all(this.#closing);
+    return this.#closeAll();
   }
 
   #useKept(key: string): OpenFile | undefined {
     const file = this.#kept.get(key);
     if (file === undefined) return undefined;
     if (!isUnchanged(file)) {
-      this.#forget(key);
+      this.forget(key);
       return undefined;
     }
     file.users += 1;
@@ -91,7 +101,11 @@ export class OpenFiles {
 
   async #open(key: string, isWorthKeeping: boolean): Promise<OpenFile> {
     const path = this.#pathOf(key);
-    const descriptor = await openFile(path, 'r');
+    const descriptor = await openFile(path, 'r').catch(async (error: unknown) => {
+      if (!isSystemError(error, 'EMFILE', 'ENFILE')) throw error;
+      await this.#closeAll();
+      return openFile(path, 'r');
+    });
     try {
       const file = { path, descriptor, opened: fstatSync(descriptor), users: 1 };
       // One that has no name any more would never be seen to lose it.
@@ -105,25 +119,22 @@ export class OpenFiles {
 
   #keep(key: string, file: OpenFile): void {
     const { signal } = this.#closed;
-    if (signal.aborted || this.#kept.has(key) || this.#kept.size >= KEPT_FILES_MAX) return;
+    if (signal.aborted || this.#kept.has(key) || keptFiles >= KEPT_FILES_MAX) return;
+    keptFiles += 1;
     file.users += 1;
     this.#kept.set(key, file);
     if (this.#isTimed) return;
     this.#isTimed = true;
-    const end = (): void => this.#forgetAll();
+    const end = (): Promise<void> => {
+      this.#isTimed = false;
+      return this.#closeAll();
+    };
     this.#clock.sleep(KEPT_MS, signal, { background: true }).then(end, end);
   }
 
-  #forget(key: string): void {
-    const file = this.#kept.get(key);
-    if (file === undefined) return;
-    this.#kept.delete(key);
-    this.#release(file);
-  }
-
-  #forgetAll(): void {
-    this.#isTimed = false;
-    for (const key of this.#kept.keys()) this.#forget(key);
+  async #closeAll(): Promise<void> {
+    for (const key of this.#kept.keys()) this.forget(key);
+    await Promise.all(this.#closing);
   }
 
   #release(file: OpenFile): void {

@@ -1,14 +1,19 @@
 /** Files that stay open between reads: never in place of what has become of their blobs, and never for long. */
+
+import { execFileSync } from 'node:child_process';
 import {
   existsSync,
   linkSync,
+  mkdirSync,
   readdirSync,
   readlinkSync,
   realpathSync,
+  renameSync,
   truncateSync,
   unlinkSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import type { ClorthoError } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { KEPT_FILES_MAX, KEPT_MS } from '../../src/file/open-files.ts';
@@ -65,6 +70,33 @@ describe('what others do to a blob shows at once', () => {
     truncateSync(path, 4);
     expect(await store.get('k', PART)).toEqual(bytesOf('23'));
   });
+});
+
+test.each(['put', 'delete'])(
+  'its own %s shows at once, also where the directory was moved away',
+  async (call) => {
+    const { store, directory } = await newScene();
+    renameSync(directory, join(await temporaryDirectory(), 'moved'));
+    mkdirSync(directory);
+    if (call === 'put') await store.put('k', bytesOf('abcdefghij'));
+    else await store.delete(['k']);
+    const answer = await store.get('k', PART).catch(({ code }: ClorthoError) => code);
+    expect(answer).toEqual(call === 'put' ? bytesOf('cde') : 'CLORTHO_NOT_FOUND');
+  },
+);
+
+test('a process that may have few files open reads more, one after the other', async () => {
+  const { store, directory } = await newScene();
+  await Promise.all(Array.from({ length: 100 }, (_, key) => store.put(`${key}`, bytesOf('x'))));
+  const program = `
+    import { fileObjectStore } from '@clortho/object-store';
+    const store = fileObjectStore(process.argv[1]);
+    for (let key = 0; key < 100; key += 1) process.stdout.write(await store.get(String(key), { length: 1 }));`;
+  const command = 'ulimit -n 80 && exec "$0" --input-type=module -e "$1" "$2"';
+  const options = { cwd: import.meta.dirname, encoding: 'utf8' } as const;
+  expect(execFileSync('sh', ['-c', command, process.execPath, program, directory], options)).toBe(
+    'x'.repeat(100),
+  );
 });
 
 describe.runIf(existsSync(DESCRIPTORS))('files are open', () => {

@@ -90,15 +90,16 @@ export class BlockReader {
    * the cache wants it, or it lies far away.
    */
   readPassing(ordinal: number, signal: AbortSignal | undefined): Promise<Uint8Array | undefined> | undefined {
+    throwIfAborted(signal);
     if (this.#cache === undefined) return this.read(ordinal, ordinal + 1, signal);
     if (this.#source?.readNear === undefined) return undefined;
     const { index } = this.#tail;
     const { firstBlock, rawBytes } = index.partitionOf(ordinal);
     const weight = integerAt(rawBytes, ordinal - firstBlock);
     if (this.#cache.admits?.(this.#firstCacheKey + ordinal, weight) !== false) return undefined;
-    throwIfAborted(signal);
     const offset = index.offsetAt(ordinal);
-    return unlessAborted(this.#source.readNear(offset, index.endAt(ordinal) - offset), signal);
+    const reading = this.#source.readNear(offset, index.endAt(ordinal) - offset);
+    return reading && unlessAborted(reading, signal);
   }
 
   /** Returns what {@link pickVersions} does of a block as it is stored. */

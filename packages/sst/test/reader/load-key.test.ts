@@ -31,7 +31,7 @@ function wantedOf(rows: readonly Row[], key: Uint8Array, asOf: number): string[]
 /** Opens a file with a cache that admits nothing, unless the test says so. */
 async function opened(
   bytes: Uint8Array,
-  near: (read: SstSource['read']) => SstSource['readNear'] = (read) => read,
+  near: (read: SstSource['read']) => Required<SstSource>['readNear'] = (read) => read,
 ) {
   const { read, reads } = sourceOf(bytes);
   const scene = { admits: false, distrusted: 0, reads, cache: mapCache() };
@@ -161,7 +161,7 @@ it('keeps a block only if the cache admits it', async () => {
 });
 
 it.each([
-  ['has nothing near', () => undefined],
+  ['has nothing near', () => () => undefined],
   ['has not this block near', () => async () => undefined],
 ])('keeps a block whatever the cache says, if the source %s', async (_, near) => {
   const { sst, reads, cache } = await opened(plainFile(), near);
@@ -183,6 +183,14 @@ it('hears an abort while the source does not answer', async () => {
   const row = sst.get(KEY, { signal: controller.signal });
   controller.abort();
   await expect(row).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
+});
+
+it('reads nothing for a call that was given up before, also without a cache', async () => {
+  const bytes = plainFile();
+  const sst = await Sst.open(sourceOf(bytes), { size: bytes.length });
+  await expect(sst.get(KEY, { signal: AbortSignal.abort() })).rejects.toMatchObject({
+    code: 'CLORTHO_ABORTED',
+  });
 });
 
 it('leaves nothing of the versions in a cursor that is used again', async () => {
