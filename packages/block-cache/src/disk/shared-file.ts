@@ -33,19 +33,22 @@ export interface SharedFile {
 
 /** Returns `file` as one that is shared. */
 export function sharedFile(file: CacheFile, isWritable: boolean): SharedFile {
-  const tasks = new Set<Promise<unknown>>();
+  /** Counted, not listed: see `stall-watch.ts`. */
+  let tasks = 0;
+  let onRest: (() => void) | undefined;
   let closed: Promise<void> | undefined;
-  const track = async <T>(running: Promise<T>): Promise<T> => {
-    tasks.add(running);
-    try {
-      return await running;
-    } finally {
-      tasks.delete(running);
-    }
+  const end = (): void => {
+    tasks -= 1;
+    if (tasks === 0) onRest?.();
+  };
+  const track = <T>(running: Promise<T>): Promise<T> => {
+    tasks += 1;
+    running.then(end, end);
+    return running;
   };
   const io = ioOf(file, track);
   const closeAfterTasks = async (): Promise<void> => {
-    while (tasks.size > 0) await Promise.allSettled(tasks);
+    while (tasks > 0) await new Promise<void>((resolve) => { onRest = resolve; });
     await file.close();
   };
   return {

@@ -19,7 +19,8 @@ const LOOKS_MAX = 4;
 
 interface Call {
   looks: number;
-  readonly giveUp: () => void;
+  /** Let go of when the call ends. A set that has lived long keeps what it once had until a full collection, and this would keep the bytes that were read. */
+  reject: ((error: Error) => void) | undefined;
 }
 
 /** See the module. */
@@ -45,7 +46,7 @@ export function stallWatch(clock: Clock): StallWatch {
       if (call.looks < LOOKS_MAX && !closing.signal.aborted) continue;
       calls.delete(call);
       late += 1;
-      call.giveUp();
+      call.reject?.(new ClorthoError('CLORTHO_UNAVAILABLE', 'the disk does not answer'));
     }
     isLooking = false;
     if (calls.size > 0) lookLater();
@@ -62,11 +63,10 @@ export function stallWatch(clock: Clock): StallWatch {
     },
     answer: (running) =>
       new Promise((resolve, reject) => {
-        const giveUp = (): void =>
-          reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'the disk does not answer'));
-        const call: Call = { looks: 0, giveUp };
+        const call: Call = { looks: 0, reject };
         calls.add(call);
         const end = (): void => {
+          call.reject = undefined;
           if (!calls.delete(call)) late -= 1;
         };
         running.finally(end).then(resolve, reject);
