@@ -33,7 +33,7 @@ export interface SharedFile {
 
 /** Returns `file` as one that is shared. */
 export function sharedFile(file: CacheFile, isWritable: boolean): SharedFile {
-  /** Counted, not listed: see `stall-watch.ts`. */
+  /** Counted: a set of them would keep what they have read until a full collection. */
   let tasks = 0;
   let onRest: (() => void) | undefined;
   let closed: Promise<void> | undefined;
@@ -48,7 +48,10 @@ export function sharedFile(file: CacheFile, isWritable: boolean): SharedFile {
   };
   const io = ioOf(file, track);
   const closeAfterTasks = async (): Promise<void> => {
-    while (tasks > 0) await new Promise<void>((resolve) => { onRest = resolve; });
+    while (tasks > 0)
+      await new Promise<void>((resolve) => {
+        onRest = resolve;
+      });
     await file.close();
   };
   return {

@@ -14,8 +14,9 @@ import type { Clock } from '@clortho/base';
 import { readRange } from './file-bytes.ts';
 import { isSystemError } from './file-error.ts';
 
-/** For how long files are kept, and how many by all stores of a thread together. */
+/** For how long files are kept, … */
 export const KEPT_MS = 1000;
+/** … and how many, by all stores of a thread together. */
 export const KEPT_FILES_MAX = 128;
 let keptFiles = 0;
 
