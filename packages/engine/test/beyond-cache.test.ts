@@ -78,15 +78,18 @@ describe('rows that are read once', () => {
 });
 
 describe('blocks next to each other are one request', () => {
-  const adjacent = Array.from({ length: 20 }, (_, at) => keyOf(ROWS / 2 + 7 + 15 * at));
+  const adjacentFrom = (row: number): string[] => Array.from({ length: 20 }, (_, at) => keyOf(row + 15 * at));
 
   it('for a `getMany`, also where they lie near', async () => {
     const { costOf, store } = await newScene('local');
-    expect((await costOf(() => store.getMany(adjacent))).gets).toBe(1);
+    // At some of these places the first or the last key is alone in its block.
+    for (let from = ROWS / 2; from < ROWS - 1000; from += 1003)
+      expect((await costOf(() => store.getMany(adjacentFrom(from)))).gets).toBe(1);
   });
 
   it('for gets at the same moment, where the disk has failed', async () => {
     const { costOf, store } = await newScene('far, the disk is broken');
+    const adjacent = adjacentFrom(ROWS / 2);
     const { gets } = await costOf(() => Promise.all(adjacent.map((key) => store.get(key))));
     expect(gets).toBeLessThan(adjacent.length / 4);
   });
@@ -129,4 +132,18 @@ describe('a block that lies near', () => {
     await backends.objects.delete(await objectKeys(backends.objects, 'sst/'));
     expect(await codeOf(() => store.get(keyOf(first)))).toBe('CLORTHO_CORRUPT');
   });
+});
+
+it('a file that travels in the head is not asked of the object store', async () => {
+  const options: OpenOptions = {
+    ...newBackends(),
+    ...quiet,
+    tuning: { headFileBytes: 4096 },
+    cacheBytes: 0,
+    tableBytes: 0,
+  };
+  await using store = await open('memory:', options);
+  await store.write([1, 2, 3].map((row) => ({ type: 'put', key: keyOf(row), value: valueOf(row) })));
+  expect(text(await store.get(keyOf(2)))).toBe(valueOf(2));
+  expect((await store.stats()).objects).toMatchObject({ puts: 0, gets: 0 });
 });

@@ -16,6 +16,7 @@ import { seal } from '../fuzz/layout/seal.ts';
 import { readEverything } from '../fuzz/read/read-everything.ts';
 import type { Trial } from '../fuzz/read/trial.ts';
 import { runCases } from '../fuzz/run-cases.ts';
+import { SCRATCH, scratchNumbers } from '../src/column/scratch.ts';
 import { encodeSst, PUT, type Row, Sst } from '../src/index.ts';
 import { decodeNaively } from './naive/decode.ts';
 
@@ -96,6 +97,10 @@ describe('a damaged or hostile file', { timeout: 120_000 }, () => {
     }
     expect(differing).toEqual([]);
     expect(accepted).toBeGreaterThan(30);
+  });
+
+  it('gets no more scratch memory than was checked against the bound (case 11979 of seed 1)', () => {
+    expect(scratchNumbers(SCRATCH.kinds, 100_000)).toHaveLength(100_000);
   });
 
   it('claims no more blocks than their offsets may take', () => {

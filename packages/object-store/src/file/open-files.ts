@@ -83,7 +83,7 @@ export class OpenFiles {
     this.#release(file);
   }
 
-  /** Closes the files that nobody reads, and keeps none from now on. */
+  /** Closes the files that nobody reads; the others when their reads end. */
   close(): Promise<void> {
     this.#closed.abort();
     return this.#closeAll();
@@ -119,8 +119,7 @@ export class OpenFiles {
   }
 
   #keep(key: string, file: OpenFile): void {
-    const { signal } = this.#closed;
-    if (signal.aborted || this.#kept.has(key) || keptFiles >= KEPT_FILES_MAX) return;
+    if (this.#kept.has(key) || keptFiles >= KEPT_FILES_MAX) return;
     keptFiles += 1;
     file.users += 1;
     this.#kept.set(key, file);
@@ -130,7 +129,7 @@ export class OpenFiles {
       this.#isTimed = false;
       return this.#closeAll();
     };
-    this.#clock.sleep(KEPT_MS, signal, { background: true }).then(end, end);
+    this.#clock.sleep(KEPT_MS, this.#closed.signal, { background: true }).then(end, end);
   }
 
   async #closeAll(): Promise<void> {

@@ -21,7 +21,8 @@ const arrays = Object.values(SCRATCH).map(() => new Float64Array(0));
 export function scratchNumbers(use: (typeof SCRATCH)[keyof typeof SCRATCH], count: number): Float64Array {
   const array = arrays[use] as Float64Array;
   if (array.length >= count) return array;
-  const larger = new Float64Array(2 * count);
+  // No more than is asked for: whoever decodes has checked that much against its bound.
+  const larger = new Float64Array(count);
   // What is needed for a block of tiny rows once would be kept for good.
   if (larger.length <= KEPT_NUMBERS_MAX) arrays[use] = larger;
   return larger;

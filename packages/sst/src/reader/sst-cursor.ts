@@ -201,8 +201,7 @@ export class SstCursor implements BlockCursor {
    */
   async loadKey(signal?: AbortSignal): Promise<Step> {
     const [ordinal, key] = [this.#wishOrdinal, this.#wishKey];
-    const isInBlock =
-      this.#waiting && this.#wish === LOWER_BOUND && !this.#index.nextBeginsWith(ordinal, key);
+    const isInBlock = this.#waiting && !this.#index.nextBeginsWith(ordinal, key);
     const reading = isInBlock ? this.#blocks.readPassing(ordinal, signal) : undefined;
     // Without a wait if there is none: blocks are one read only if they are asked for at the same moment.
     const stored = reading && (await reading);

@@ -193,6 +193,16 @@ it('reads nothing for a call that was given up before, also without a cache', as
   });
 });
 
+it('shows copies, with the timestamp that was given for a file that stores none', async () => {
+  const rows = plainRows.map((row) => ({ ...row, value: new Uint8Array(100).fill(row.value[0] as number) }));
+  const { bytes } = encodeSst(rows, { timestamps: 'absent', blockBytes: 1024 });
+  const sst = await Sst.open(sourceOf(bytes), { size: bytes.length, timestamp: 7 });
+  const cursor = sst.cursor();
+  expect([cursor.seek(KEY), await cursor.loadKey()]).toEqual([BLOCKED, ROW]);
+  await sst.get(encodeUtf8('key-075'));
+  expect(rowAt(cursor)).toMatchObject({ timestamp: 7, value: rows[50]?.value });
+});
+
 it('leaves nothing of the versions in a cursor that is used again', async () => {
   const operands = [2, 1].map((timestamp): Row => ({ key: KEY, timestamp, kind: MERGE, value: KEY }));
   const { sst } = await opened(encodeSst([plainRows[0] as Row, ...operands]).bytes);
