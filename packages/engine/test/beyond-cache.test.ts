@@ -143,7 +143,8 @@ it('a file that travels in the head is not asked of the object store', async () 
     tableBytes: 0,
   };
   await using store = await open('memory:', options);
+  await store.put('first', 'has an object');
   await store.write([1, 2, 3].map((row) => ({ type: 'put', key: keyOf(row), value: valueOf(row) })));
   expect(text(await store.get(keyOf(2)))).toBe(valueOf(2));
-  expect((await store.stats()).objects).toMatchObject({ puts: 0, gets: 0 });
+  expect((await store.stats()).objects).toMatchObject({ puts: 1, gets: 0 });
 });
