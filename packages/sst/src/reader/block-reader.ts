@@ -38,7 +38,7 @@ export class BlockReader {
   readonly #whole: Uint8Array | undefined;
   readonly #cache: BlockCache | undefined;
   readonly #firstCacheKey: number;
-  /** Stretches that are being read, by their first block: scans that come to it together read it once. */
+  /** Stretches that are being read, by the block that they are read for: scans that come to it together read it once. */
   readonly #stretches = new Map<number, Promise<Stretch>>();
   /** Some of those that cursors hold, and how many do: who comes to a block of one before its cursor did finds it there. */
   readonly #held = new Map<Stretch, number>();
@@ -142,15 +142,20 @@ export class BlockReader {
     return undefined;
   }
 
-  /** Reads the blocks `[first, end)` as {@link read} does, or joins a read that begins with the same one. */
-  async readStretch(first: number, end: number, signal: AbortSignal | undefined): Promise<Stretch> {
+  /** Reads the blocks `[first, end)` as {@link read} does, for the sake of `wanted` among them, or joins a read for the same one. */
+  async readStretch(
+    wanted: number,
+    first: number,
+    end: number,
+    signal: AbortSignal | undefined,
+  ): Promise<Stretch> {
     throwIfAborted(signal);
-    let stretch = this.#stretches.get(first);
+    let stretch = this.#stretches.get(wanted);
     if (stretch === undefined) {
       stretch = this.read(first, end, undefined)
         .then((bytes) => ({ first, end, bytes }))
-        .finally(() => this.#stretches.delete(first));
-      this.#stretches.set(first, stretch);
+        .finally(() => this.#stretches.delete(wanted));
+      this.#stretches.set(wanted, stretch);
     }
     return unlessAborted(stretch, signal);
   }

@@ -7,7 +7,7 @@ export interface SstCursorOptions {
   /** Blocks whose statistics it refuses are passed over as if they were empty: the caller knows what that hides. */
   readonly mayMatch?: MayMatch | undefined;
   /**
-   * Forward moves that miss the cache read about this many bytes of consecutive blocks at once and leave the cache as it
+   * Moves that miss the cache read about this many bytes of consecutive blocks at once and leave the cache as it
    * is: for scans and merges of whole files. Default 0: through the cache, one block per read, or as `readAheadBytesMax` of
    * the open file says.
    */

@@ -1,5 +1,5 @@
 /**
- * What a cursor reads before it comes to it: a stretch of adjacent blocks in one read.
+ * What a cursor reads before it comes to it: a stretch of adjacent blocks in one read, forwards or backwards.
  *
  *     growing     a seek loads | 1 |, moving on loads | 2  3 |, then | 4  5  6  7 |, up to `readAheadBytesMax` of the file
  *     of a size   | 1  2  3 | 4  5  6 |, past the cache, for merges and for scans of whole files; a merge, which reads all there
@@ -58,11 +58,12 @@ export class ReadAhead {
   }
 
   /**
-   * Loads a block, and with it those behind it that are worth it and `isWanted`. `from` is the block that the cursor moves on
-   * from; `undefined` after a seek, which `needsNext` if its key begins the next block.
+   * Loads a block, and with it those beyond it in the direction of the cursor that are worth it and `isWanted`. `from` is the block that the
+   * cursor moves on from; `undefined` after a seek, which `needsNext` if its key begins the next block.
    */
   async load(
     ordinal: number,
+    direction: 1 | -1,
     from: number | undefined,
     needsNext: boolean,
     isWanted: (ordinal: number) => boolean,
@@ -70,17 +71,18 @@ export class ReadAhead {
   ): Promise<Block> {
     const index = this.#index;
     if (this.#bytesFixed > 0) {
-      const reading = this.#next?.first === ordinal ? this.#next : this.#ask(ordinal, isWanted, signal);
+      const reading =
+        this.#next?.first === ordinal ? this.#next : this.#ask(ordinal, direction, isWanted, signal);
       this.#next = undefined;
-      this.#hold(ordinal, reading.end, await reading.bytes);
-      if (this.#memory !== undefined) this.#askNext(isWanted, signal);
+      this.#hold(reading.first, reading.end, await reading.bytes);
+      if (this.#memory !== undefined && direction === 1) this.#askNext(isWanted, signal);
       return this.block(ordinal) as Block;
     }
     const shared = this.#blocks.sharedStretch(ordinal);
     if (shared !== undefined) return this.#share(shared, shared.bytes.length, ordinal);
-    const windowBytes = this.#nextWindowBytes(ordinal, from);
-    const end = this.#stretchEnd(ordinal, windowBytes, isWanted);
-    if (end === ordinal + 1) {
+    const windowBytes = this.#nextWindowBytes(from);
+    const [first, end] = this.#stretchFrom(ordinal, direction, windowBytes, isWanted);
+    if (end === first + 1) {
       const [block, last] = await Promise.all([
         this.#blocks.load(ordinal, signal),
         // This one may have the version: whoever does come to the next asks again, and is told what is wrong with it.
@@ -91,7 +93,7 @@ export class ReadAhead {
       this.#windowBytes = Math.max(windowBytes, index.endAt(ordinal) - index.offsetAt(ordinal));
       return block;
     }
-    return this.#share(await this.#blocks.readStretch(ordinal, end, signal), windowBytes, ordinal);
+    return this.#share(await this.#blocks.readStretch(ordinal, first, end, signal), windowBytes, ordinal);
   }
 
   /** Lets go of the stretch. */
@@ -109,26 +111,48 @@ export class ReadAhead {
     return this.block(ordinal) as Block;
   }
 
-  #ask(ordinal: number, isWanted: (ordinal: number) => boolean, signal: AbortSignal | undefined): Reading {
-    const end = this.#stretchEnd(ordinal, this.#bytesFixed, isWanted);
-    return { first: ordinal, end, bytes: this.#blocks.read(ordinal, end, signal) };
+  #ask(
+    ordinal: number,
+    direction: 1 | -1,
+    isWanted: (ordinal: number) => boolean,
+    signal: AbortSignal | undefined,
+  ): Reading {
+    const [first, end] = this.#stretchFrom(ordinal, direction, this.#bytesFixed, isWanted);
+    return { first, end, bytes: this.#blocks.read(first, end, signal) };
   }
 
   #askNext(isWanted: (ordinal: number) => boolean, signal: AbortSignal | undefined): void {
     let first = this.#end;
     while (first < this.#index.blocks && !isWanted(first)) first += 1;
     if (first === this.#index.blocks) return;
-    this.#next = this.#ask(first, isWanted, signal);
+    this.#next = this.#ask(first, 1, isWanted, signal);
     // Whoever comes to it is told; if nobody does, nobody misses it.
     this.#next.bytes.catch(() => undefined);
   }
 
-  #stretchEnd(ordinal: number, windowBytes: number, isWanted: (ordinal: number) => boolean): number {
+  /** Returns the blocks from one on, in a direction, that fit into a window. */
+  #stretchFrom(
+    ordinal: number,
+    direction: 1 | -1,
+    windowBytes: number,
+    isWanted: (ordinal: number) => boolean,
+  ): [first: number, end: number] {
     const index = this.#index;
-    const stop = index.offsetAt(ordinal) + windowBytes;
-    let end = ordinal + 1;
-    while (end < index.blocks && index.endAt(end) <= stop && isWanted(end)) end += 1;
-    return end;
+    let [first, end] = [ordinal, ordinal + 1];
+    if (direction === 1) {
+      const stop = index.offsetAt(ordinal) + windowBytes;
+      while (end < index.blocks && index.endAt(end) <= stop && isWanted(end)) end += 1;
+    } else {
+      const stop = index.endAt(ordinal) - windowBytes;
+      while (
+        index.offsetAt(first) > stop &&
+        first > 0 &&
+        index.offsetAt(first - 1) >= stop &&
+        isWanted(first - 1)
+      )
+        first -= 1;
+    }
+    return [first, end];
   }
 
   #hold(first: number, end: number, bytes: Uint8Array): void {
@@ -140,8 +164,8 @@ export class ReadAhead {
     this.#bytes = bytes;
   }
 
-  #nextWindowBytes(ordinal: number, from: number | undefined): number {
-    const wasLoaded = from !== undefined && from < ordinal && from >= this.#first && from < this.#end;
+  #nextWindowBytes(from: number | undefined): number {
+    const wasLoaded = from !== undefined && from >= this.#first && from < this.#end;
     return wasLoaded ? Math.min(2 * this.#windowBytes, this.#blocks.readAheadBytesMax) : 0;
   }
 }

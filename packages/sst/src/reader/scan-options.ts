@@ -12,7 +12,7 @@ export interface SstScanOptions extends KeyBounds {
   readonly asOf?: number | undefined;
   /** Blocks whose statistics it refuses are passed over; see the cursor's option of that name. */
   readonly mayMatch?: MayMatch | undefined;
-  /** How many bytes of blocks to read at once, forwards. Default 256 KiB; 0 reads single blocks through the cache. */
+  /** How many bytes of blocks to read at once. Default 256 KiB; 0 reads single blocks through the cache. */
   readonly readAheadBytes?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }

@@ -349,11 +349,14 @@ export class SstCursor implements BlockCursor {
   }
 
   #fetch(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
-    if (this.#wish === LAST || this.#wish === BEFORE) return this.#blocks.load(ordinal, signal);
-    const from = this.#wish === FIRST ? this.#ordinal : undefined;
-    const isWanted = (next: number): boolean => next < this.#endBlock && this.#mayShow(next);
+    const direction = this.#wish === LAST || this.#wish === BEFORE ? -1 : 1;
+    const movesOn =
+      (this.#wish === FIRST || this.#wish === LAST) && direction * (ordinal - this.#ordinal) > 0;
+    const from = movesOn ? this.#ordinal : undefined;
+    const isWanted = (next: number): boolean =>
+      next >= this.#firstBlock && next < this.#endBlock && this.#mayShow(next);
     const needsNext =
       this.#wish === LOWER_BOUND && this.#index.isFollowedBy(ordinal, this.#wishKey) && isWanted(ordinal + 1);
-    return this.#ahead.load(ordinal, from, needsNext, isWanted, signal);
+    return this.#ahead.load(ordinal, direction, from, needsNext, isWanted, signal);
   }
 }

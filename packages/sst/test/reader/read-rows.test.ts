@@ -246,6 +246,7 @@ describe('reads from a cold source', () => {
     ['forward', false, 0],
     ['forward with read-ahead', false, 30_000],
     ['backward', true, 0],
+    ['backward with read-ahead', true, 30_000],
   ])('read each byte that a range needs once, %s', async (_, reverse, readAheadBytes) => {
     const source = sourceOf(bytes);
     const sst = await Sst.open(source, { size, tailBytes });

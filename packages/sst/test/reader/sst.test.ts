@@ -7,7 +7,7 @@ import { encodeSst } from '../../src/writer/encode-sst.ts';
 import { SstWriter } from '../../src/writer/sst-writer.ts';
 import { rowAt, textOf } from '../support/rows.ts';
 import { mapCache, sourceOf } from '../support/sources.ts';
-import { forward, settled } from '../support/walk.ts';
+import { backward, forward, settled } from '../support/walk.ts';
 
 const text = new TextEncoder();
 
@@ -238,34 +238,48 @@ describe('reading ahead', () => {
     };
     const all = rows.map(textOf);
 
-    it('reads twice as much each time, every byte once, and nothing that is cached', async () => {
-      const { sst, cache, source } = await openGrowing(16_384);
+    it.each(['forwards', 'backwards'])(
+      'reads twice as much each time, every byte once, and nothing that is cached: %s',
+      async (direction) => {
+        const { sst, cache, source } = await openGrowing(16_384);
+        const cursor = sst.cursor();
+        const walk = async (): Promise<string[]> =>
+          direction === 'forwards'
+            ? forward(cursor, cursor.seekFirst())
+            : (await backward(cursor, cursor.seekLast())).reverse();
+        expect(await walk()).toEqual(all);
+        const lengths = source.reads.map(({ length }) => length);
+        expect(lengths.reduce((sum, length) => sum + length)).toBe(bytes.length - summary.tailBytes);
+        lengths.slice(0, 4).forEach((length, index) => {
+          expect(length).toBeLessThanOrEqual(2 ** index * (lengths[0] as number));
+        });
+        expect(Math.max(...lengths)).toBeLessThanOrEqual(16_384);
+        // The last block is short.
+        const doublings = direction === 'forwards' ? 5 : 6;
+        expect(lengths.length).toBeLessThan(doublings + (1.2 * bytes.length) / 16_384);
+        expect(cache.blocks.size).toBe(summary.blocks);
+        source.reads.length = 0;
+        expect(await walk()).toEqual(all);
+        expect(source.reads).toEqual([]);
+      },
+    );
+
+    it('reads one block for a seek', async () => {
+      const { sst, source } = await openGrowing(1_000_000);
+      const longest = Math.max(...sst.blockTable().map((block) => block.bytes));
       const cursor = sst.cursor();
-      expect(await forward(cursor, cursor.seekFirst())).toEqual(all);
-      const lengths = source.reads.map(({ length }) => length);
-      expect(lengths.reduce((sum, length) => sum + length)).toBe(bytes.length - summary.tailBytes);
-      lengths.slice(0, 4).forEach((length, index) => {
-        expect(length).toBeLessThanOrEqual(2 ** index * (lengths[0] as number));
-      });
-      expect(Math.max(...lengths)).toBeLessThanOrEqual(16_384);
-      expect(lengths.length).toBeLessThan(5 + (1.2 * bytes.length) / 16_384);
-      expect(cache.blocks.size).toBe(summary.blocks);
-      source.reads.length = 0;
-      expect(await forward(cursor, cursor.seekFirst())).toEqual(all);
-      expect(source.reads).toEqual([]);
+      for (const row of [0, 1500, 700]) if (cursor.seek(keyOf(row)) === BLOCKED) await cursor.load();
+      for (const row of [1200, 400]) if (cursor.seekBefore(keyOf(row)) === BLOCKED) await cursor.load();
+      expect(source.reads.map(({ length }) => length <= longest)).toEqual(Array(5).fill(true));
     });
 
-    it('reads one block for a seek, and one at a time backwards', async () => {
-      const { sst, source } = await openGrowing(1_000_000);
-      const { length } = sst.blockTable();
-      const cursor = sst.cursor();
-      for (const row of [0, 1500, 700]) {
-        if (cursor.seek(keyOf(row)) === BLOCKED) await cursor.load();
+    it('gives cursors that meet from both sides the blocks that they want', async () => {
+      for (let row = 100; row < rows.length; row += 37) {
+        const { sst } = await openGrowing(4096);
+        const [up, down] = [sst.cursor({}), sst.cursor({})];
+        const walks = [forward(up, up.seekFirst()), backward(down, down.seekBefore(keyOf(row)))];
+        expect(await Promise.all(walks)).toEqual([all, all.slice(0, row).reverse()]);
       }
-      expect(source.reads.length).toBe(3);
-      let step = cursor.seekLast();
-      while (step !== END) step = step === BLOCKED ? await cursor.load() : cursor.previous();
-      expect(source.reads.length).toBe(length);
     });
 
     it('is shared by cursors that go together', async () => {
