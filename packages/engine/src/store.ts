@@ -65,6 +65,7 @@ import { observedTransaction, observedWrite } from './metrics/observed-write.ts'
 import type { Backends } from './open/backends.ts';
 import { checkFamilyOptions } from './open/check-options.ts';
 import type { FamilyOptions, OpenOptions } from './options.ts';
+import { KnownGaps } from './read/known-gaps.ts';
 import { KnownRows } from './read/known-rows.ts';
 import { isLive, NO_OPTIONS, Reader, type ReaderContext, readerAt } from './read/reader.ts';
 import type { NOT_RESIDENT } from './read/run-lookup.ts';
@@ -108,6 +109,8 @@ const MIB = 1024 * 1024;
 const CACHE_BYTES = 256 * MIB;
 /** What part of the memory for blocks is for single rows that were read lately. */
 const ROW_FRACTION = 1 / 8;
+/** So much more is for ranges of keys in which scans found nothing. */
+const GAP_FRACTION = 1 / 128;
 const CLOSE_MS_MAX = 120_000;
 const EVERYTHING: KeyInterval = { start: EMPTY_BYTES, end: undefined };
 
@@ -147,7 +150,9 @@ export class Store {
       onEvent: options.onEvent,
     });
     this.#tables = this.#tablesOver(this.#files);
-    this.#known = new KnownRows(this.#tables, Math.floor((options.cacheBytes ?? CACHE_BYTES) * ROW_FRACTION));
+    const cacheBytes = options.cacheBytes ?? CACHE_BYTES;
+    const blockBytes = options.tuning?.blockBytes ?? 32 * 1024;
+    this.#known = new KnownRows(this.#tables, Math.floor(cacheBytes * ROW_FRACTION));
     this.#pressure = new BackPressure({
       clock: this.#clock,
       tuning: options.tuning ?? {},
@@ -164,7 +169,7 @@ export class Store {
       tables: this.#tables,
       known: this.#known,
       time: record.time,
-      blockBytes: options.tuning?.blockBytes ?? 32 * 1024,
+      blockBytes,
       headFileBytes: headFileBytesOf(manifest.registers, options.tuning?.headFileBytes),
       queueBytes: options.queueBytes ?? 64 * MIB,
       pressure: this.#pressure,
@@ -175,6 +180,7 @@ export class Store {
     this.#readerContext = {
       tables: this.#tables,
       known: this.#known,
+      gaps: new KnownGaps(cacheBytes * GAP_FRACTION, blockBytes),
       turns: new Turns(this.#clock, () => this.#refresher.overdue()),
       clock: this.#clock,
       time: record.time,

@@ -239,14 +239,16 @@ describe('the event loop turns beside', () => {
 
   it('a scan for one row behind many that were deleted', async () => {
     const store = await newStore();
-    await store.write(
+    const { timestamp: asOf } = await store.write(
       Array.from({ length: 20_000 }, (_, row) =>
         row === 19_999 ? [] : [{ type: 'del' as const, key: keyOf(row) }],
       ).flat(),
     );
+    // A gap that is known of a later time is of no use to them: each goes through all keys.
+    await store.put(keyOf(19_999), 'later');
     await count(store.scan());
     const counter = countTurns();
-    for (let scans = 0; scans < 20; scans += 1) expect(await count(store.scan({ limit: 1 }))).toBe(1);
+    for (let scans = 0; scans < 20; scans += 1) expect(await count(store.scan({ limit: 1, asOf }))).toBe(1);
     counter.stop();
     expect(counter.turns).toBeGreaterThan(20);
     await store.close();

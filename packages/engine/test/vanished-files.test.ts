@@ -241,16 +241,19 @@ it('a scan that memory answers lets the event loop turn', async () => {
     Array.from({ length: 20_000 }, (_, number) => ({ type: 'put', key: keyOf(number), value: 'v' })),
   );
   await rowsOf(store.scan());
-  const turnsOfScan = async (reverse: boolean): Promise<number> => {
+  const turnsOfScan = async (reverse: boolean, asOf?: number): Promise<number> => {
     const counter = countTurns();
-    for await (const _ of store.scan({ reverse }).chunks());
+    for await (const _ of store.scan({ reverse, asOf }).chunks());
     counter.stop();
     return counter.turns;
   };
   expect(await turnsOfScan(false)).toBeGreaterThan(5);
-  // Also where it has nothing to show for it.
-  await store.write(Array.from({ length: 20_000 }, (_, number) => ({ type: 'del', key: keyOf(number) })));
+  // Also where it has nothing to show for it, and no gap is known of its time.
+  const { timestamp } = await store.write(
+    Array.from({ length: 20_000 }, (_, number) => ({ type: 'del', key: keyOf(number) })),
+  );
+  await store.del(keyOf(0));
   expect(await rowsOf(store.scan())).toEqual([]);
-  for (const reverse of [false, true]) expect(await turnsOfScan(reverse)).toBeGreaterThan(5);
+  for (const reverse of [false, true]) expect(await turnsOfScan(reverse, timestamp)).toBeGreaterThan(5);
   await store.close();
 });

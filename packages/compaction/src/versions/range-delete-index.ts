@@ -25,6 +25,9 @@ export const NO_FRAGMENT = -1;
 /** Stands for "no range delete": below every timestamp. */
 export const NO_RANGE_DELETE: number = Number.NEGATIVE_INFINITY;
 
+/** So many fragments are gone through at once, in a millisecond or so. */
+const COVER_FRAGMENTS_MAX = 4096;
+
 /** An immutable set of range deletes. Look-ups in ascending key order are the fastest. */
 export class RangeDeleteIndex {
   readonly #bounds: readonly Uint8Array[];
@@ -106,6 +109,30 @@ export class RangeDeleteIndex {
   /** Returns the newest timestamp `<= asOf` whose range holds `key`, or {@link NO_RANGE_DELETE}. */
   newestCovering(key: Uint8Array, asOf: number): number {
     return this.newestAt(this.locate(key, 0, key.length), asOf);
+  }
+
+  /** Returns the first start or end above the key `keyBytes[keyStart, keyEnd)`, a view: up to there, keys are covered as that one is. */
+  boundAbove(keyBytes: Uint8Array, keyStart: number, keyEnd: number): Uint8Array | undefined {
+    return this.#bounds[lastAtOrBelow(this.#bounds, keyBytes, keyStart, keyEnd) + 1];
+  }
+
+  /**
+   * Returns what the range deletes with timestamps in `(after, asOf]` cover without a hole, from around `key` on in a direction, as if one had
+   * done so: no later than any key of it was deleted. It may stop short. `undefined` if they do not cover `key`. Its bounds are views.
+   */
+  coverFrom(key: Uint8Array, direction: 1 | -1, after: number, asOf: number): RangeDelete | undefined {
+    const first = this.locate(key, 0, key.length);
+    let timestamp = this.newestAt(first, asOf);
+    if (timestamp <= after) return undefined;
+    let last = first;
+    for (let next = first + direction; Math.abs(next - first) < COVER_FRAGMENTS_MAX; next += direction) {
+      const newest = next >= 0 && next + 1 < this.#bounds.length ? this.newestAt(next, asOf) : after;
+      if (newest <= after) break;
+      timestamp = Math.min(timestamp, newest);
+      last = next;
+    }
+    const start = this.#bounds[Math.min(first, last)] as Uint8Array;
+    return { start, end: this.#bounds[Math.max(first, last) + 1] as Uint8Array, timestamp };
   }
 }
 

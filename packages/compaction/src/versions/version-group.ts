@@ -80,6 +80,14 @@ export class VersionGroup {
     this.length = 0;
   }
 
+  /** Forgets the versions with a timestamp at or below `floor`. */
+  dropUpTo(floor: number): void {
+    while (this.length > 0 && (this.timestamps[this.length - 1] as number) <= floor) {
+      this.length -= 1;
+      this.valueBytes[this.length] = EMPTY_BYTES;
+    }
+  }
+
   /** Turns versions that were pushed oldest first into newest first. */
   reverse(): void {
     for (let left = 0, right = this.length - 1; left < right; left += 1, right -= 1) {

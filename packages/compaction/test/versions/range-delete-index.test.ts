@@ -36,6 +36,54 @@ describe('RangeDeleteIndex', () => {
     );
   });
 
+  it('tells how far keys are covered alike, and how far without a hole', () => {
+    // All that bounds can be, and one between any two.
+    const digits = [0, 1, 2, 3];
+    const keys = [
+      [],
+      ...digits.flatMap((a) => [
+        [a],
+        ...digits.flatMap((b) => [
+          [a, b],
+          [a, b, 0],
+        ]),
+      ]),
+    ].map((key) => Uint8Array.from(key));
+    const times = fc.nat({ max: 21 });
+    fc.assert(
+      fc.property(
+        fc.array(rangeDelete, { maxLength: 12 }),
+        fc.nat(keys.length - 1),
+        times,
+        times,
+        fc.constantFrom<(1 | -1)[]>(1, -1),
+        (ranges, place, after, asOf, direction) => {
+          const index = RangeDeleteIndex.of(ranges);
+          if (index === undefined) return;
+          const key = keys[place] as Uint8Array;
+          const bounds = ranges
+            .filter(({ start, end }) => compareBytes(start, end) < 0)
+            .flatMap(({ start, end }) => [start, end]);
+          expect(index.boundAbove(key, 0, key.length)).toEqual(
+            bounds.sort(compareBytes).find((bound) => compareBytes(bound, key) > 0),
+          );
+
+          const newest = keys.map((other) => index.newestCovering(other, asOf));
+          const cover = index.coverFrom(key, direction, after, asOf);
+          expect(cover !== undefined).toBe((newest[place] as number) > after);
+          if (cover === undefined) return;
+          const inside = keys.map((other) => covers(cover, other));
+          expect(cover.timestamp).toBe(Math.min(...newest.filter((_, at) => inside[at])));
+          expect(cover.timestamp).toBeGreaterThan(after);
+          let beyond = place;
+          while (inside[beyond] === true) beyond += direction;
+          expect(newest[beyond] ?? after).toBeLessThanOrEqual(after);
+        },
+      ),
+      { numRuns: 2000 },
+    );
+  });
+
   it('answers an ascending scan as it answers single look-ups', () => {
     const ranges = Array.from({ length: 50 }, (_, index) => ({
       start: Uint8Array.of(index),

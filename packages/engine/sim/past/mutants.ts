@@ -2,7 +2,7 @@
 import type { Mutant } from '../commit/mutants/mutant.ts';
 
 const SHARD_CURSOR = 'engine/dist/read/shard-cursor.js';
-const SCAN_SHARD = 'engine/dist/read/scan-shard.js';
+const SCAN_LEG = 'engine/dist/read/scan-leg.js';
 const LOOKUP = 'engine/dist/read/lookup.js';
 const TIME_OF_READ = 'engine/dist/read/time-of-read.js';
 const OWN_TIME =
@@ -81,7 +81,7 @@ export const PAST_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a scan of the past takes all puts that have no end',
-    edits: [{ file: SCAN_SHARD, find: 'target.time.latest ? NEVER : target.time.asOf', replace: 'NEVER' }],
+    edits: [{ file: SCAN_LEG, find: 'this.#time.latest ? NEVER : this.#time.asOf', replace: 'NEVER' }],
     runsMax: 400,
   },
   {

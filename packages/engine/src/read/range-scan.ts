@@ -32,10 +32,12 @@ import { positionsOf, type StoreView, shardInterval } from '../view/store-view.t
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
 import { GatheredRows } from './gathered-rows.ts';
+import type { KnownGaps } from './known-gaps.ts';
 import { LookupTarget } from './lookup.ts';
 import { matchingRows } from './matching-rows.ts';
 import { ReadTime } from './read-time.ts';
 import { HIDDEN_KEYS_MAX, ShardScan } from './scan-shard.ts';
+import { ShardRange } from './shard-cursor.ts';
 import { checkHorizon, latestTime, nowOf, pastTime, timeOf } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 
@@ -51,10 +53,13 @@ const CHUNK_ROWS = 1024;
 const RESTARTS_MAX = 8;
 /** How long a scan that is left waits for what is being loaded for it. */
 const LEAVE_MS = 100;
+/** Why its loads end then. Without a reason an error would be made, and its stack would take a seventh of a short scan. */
+const LEFT = 'the scan was left';
 
 /** What a scan stands on. */
 export interface RangeScanContext {
   readonly tables: Tables;
+  readonly gaps: KnownGaps;
   readonly turns: Turns;
   readonly clock: Clock;
   readonly time: TimeMode;
@@ -167,7 +172,7 @@ export class RangeScan {
     this.#left = 0;
     this.#rows.clear();
     if (this.#loading !== undefined) return this.#closeAfter(this.#loading);
-    this.#leaving?.abort();
+    this.#leaving?.abort(LEFT);
     this.#leaveShard();
     return undefined;
   }
@@ -181,7 +186,7 @@ export class RangeScan {
   async #closeAfter(loading: Promise<void>): Promise<void> {
     // What it came to matters to nobody any more.
     const ended = loading.catch(() => undefined);
-    if (!(await finishesWithin(this.#context.clock, LEAVE_MS, ended))) this.#leaving?.abort();
+    if (!(await finishesWithin(this.#context.clock, LEAVE_MS, ended))) this.#leaving?.abort(LEFT);
     await ended;
     this.#loading = undefined;
     await this.close();
@@ -325,22 +330,19 @@ export class RangeScan {
 
   /** Enters the next shard that has keys of the range; `undefined` after the last one. */
   #enterShard(): ShardScan | undefined {
-    const { reverse = false, prune } = this.#options;
     for (; this.#done < this.#view.shards.length; this.#done += 1) {
       const position = this.#positionAt(this.#done);
       const interval = intersectIntervals(this.#rest, shardInterval(this.#view, position));
       if (isEmptyInterval(interval)) continue;
-      const target = this.#targetOf(position);
-      const report = this.#report;
-      const rowsWanted = this.#rowsMax;
-      this.#shard = new ShardScan({
-        target,
+      const range = new ShardRange(
+        this.#targetOf(position),
         interval,
-        reverse,
-        rowsWanted,
-        report,
-        mayMatch: prune?.mayMatch,
-      });
+        this.#options,
+        this.#rowsMax,
+        this.#report,
+      );
+      // What a pruned scan does not show may be there all the same.
+      this.#shard = new ShardScan(range, this.#options.prune === undefined ? this.#context.gaps : undefined);
       return this.#shard;
     }
     return undefined;

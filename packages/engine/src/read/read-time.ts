@@ -1,5 +1,9 @@
 /** The times of one read on one shard. */
+import type { VersionRules } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
+
+/** Below every timestamp. */
+export const NO_FLOOR = -1;
 
 /**
  * When a read happens.
@@ -26,4 +30,9 @@ export class ReadTime {
 /** Tells whether every row of the file had ended by `asOf`. */
 export function isSuperseded(file: FileEntry, asOf: number): boolean {
   return file.tier === 'history' && file.maxEndTimestamp <= asOf;
+}
+
+/** Returns up to which timestamp versions have outlived their time to live. */
+export function expiredUpTo({ ttlMicros }: VersionRules, { expiryAt }: ReadTime): number {
+  return ttlMicros === undefined ? NO_FLOOR : expiryAt - ttlMicros;
 }

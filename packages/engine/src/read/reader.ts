@@ -46,6 +46,7 @@ import { Pace } from '../pace.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
+import type { KnownGaps } from './known-gaps.ts';
 import { isSteady, type KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
 import { GETS_IN_FLIGHT_MAX, Lookups } from './lookups.ts';
@@ -85,6 +86,7 @@ export interface ReaderContext {
   readonly source: ViewSource;
   readonly tables: Tables;
   readonly known: KnownRows;
+  readonly gaps: KnownGaps;
   readonly turns: Turns;
   readonly clock: Clock;
   readonly time: TimeMode;

@@ -18,16 +18,44 @@
 import { arrayOf, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import type { BlockCursor, CollectorDefinition, MayMatch, SstCursor, Statistics } from '@clortho/sst';
-import type { PruneReport } from '../api.ts';
+import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Tables } from '../view/tables.ts';
 import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
 import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
-import { isSuperseded, type ReadTime } from './read-time.ts';
+import { isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
 
 const NO_FILES: readonly FileEntry[] = [];
 const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
+
+/** What to scan of a shard. Not a literal, for it lasts as long as the scan. */
+export class ShardRange {
+  readonly target: LookupTarget;
+  readonly interval: KeyInterval;
+  readonly reverse: boolean;
+  /** How many rows the first fill asks for. */
+  readonly rowsWanted: number;
+  readonly report: PruneReport;
+  /** Skips files and blocks by their statistics. */
+  readonly mayMatch: MayMatch | undefined;
+
+  /** See the fields. */
+  constructor(
+    target: LookupTarget,
+    interval: KeyInterval,
+    { reverse, prune }: Pick<ScanOptions, 'reverse' | 'prune'>,
+    rowsWanted: number,
+    report: PruneReport,
+  ) {
+    this.target = target;
+    this.interval = interval;
+    this.reverse = reverse === true;
+    this.rowsWanted = rowsWanted;
+    this.report = report;
+    this.mayMatch = prune?.mayMatch;
+  }
+}
 
 /** The sources of a scan of one shard. */
 export class ShardCursor {
@@ -39,17 +67,13 @@ export class ShardCursor {
   readonly #report: PruneReport;
   readonly #mayMatch: MayMatch | undefined;
 
-  /** The sources of `interval`. With `mayMatch`, skips by statistics and counts into `report`. */
-  constructor(
-    { tables, family, files, time }: LookupTarget,
-    interval: KeyInterval,
-    report: PruneReport,
-    mayMatch?: MayMatch,
-  ) {
-    let delta = wantedOf(files.delta, interval, time);
+  /** The sources of a part of a range that have something above `floor`. With `mayMatch`, skips by statistics and counts into `report`. */
+  constructor({ target, report, mayMatch }: ShardRange, interval: KeyInterval, floor: number) {
+    const { tables, family, files, time } = target;
+    let delta = wantedOf(files.delta, interval, time, floor);
     let current = currentWithin(files.current, interval);
-    if (!time.latest) current = wantedOf(current, interval, time);
-    let history = time.latest ? NO_FILES : wantedOf(files.history, interval, time);
+    if (!time.latest || floor !== NO_FLOOR) current = wantedOf(current, interval, time, floor);
+    let history = time.latest ? NO_FILES : wantedOf(files.history, interval, time, floor);
     let hidden = NO_FILES;
     if (mayMatch !== undefined) {
       const countAll = (): true => {
@@ -122,8 +146,14 @@ function statisticsOf(file: FileEntry, collectors: readonly CollectorDefinition[
   return statistics;
 }
 
-function wantedOf(files: readonly FileEntry[], interval: KeyInterval, time: ReadTime): readonly FileEntry[] {
-  return files.length === 0 ? files : files.filter((file) => file.rows > 0 && isWanted(file, interval, time));
+function wantedOf(
+  files: readonly FileEntry[],
+  interval: KeyInterval,
+  time: ReadTime,
+  floor: number,
+): readonly FileEntry[] {
+  if (files.length === 0) return files;
+  return files.filter((file) => file.rows > 0 && file.maxTimestamp > floor && isWanted(file, interval, time));
 }
 
 function isWanted(file: FileEntry, interval: KeyInterval, time: ReadTime): boolean {

@@ -136,24 +136,25 @@ export class Block implements Keys {
     return this.#kinds === undefined ? this.#kind : (this.#kinds[row] as RowKind);
   }
 
-  /** Tells whether a row is a put that had begun and not ended at `asOf`; at `NEVER`, one that has no end. */
-  isPutAt(row: number, asOf: number): boolean {
-    if (this.kindAt(row) !== PUT || this.timestampAt(row) > asOf) return false;
+  /** Tells whether a row is a put that had begun, after `above`, and not ended at `asOf`; at `NEVER`, one that has no end. */
+  isPutAt(row: number, asOf: number, above: number): boolean {
+    const timestamp = this.timestampAt(row);
+    if (this.kindAt(row) !== PUT || timestamp > asOf || timestamp <= above) return false;
     const end = this.endAt(row);
     return end > asOf || end === NEVER;
   }
 
   /**
    * Returns up to where the rows `[from, end)` are puts at `asOf` ({@link Block.isPutAt}) that no other version of their key follows in
-   * this block. It may stop short of one that is. At `NEVER` it looks at no row of most blocks.
+   * this block. It may stop short of one that is. At `NEVER` and above nothing it looks at no row of most blocks.
    */
-  lonePutsEnd(from: number, end: number, asOf: number): number {
-    if (this.#isPlain && asOf === NEVER) return Math.max(from, end);
+  lonePutsEnd(from: number, end: number, asOf: number, above = -1): number {
+    if (this.#isPlain && asOf === NEVER && above < 0) return Math.max(from, end);
     const { table } = this;
     let row = from;
     while (
       row < end &&
-      this.isPutAt(row, asOf) &&
+      this.isPutAt(row, asOf, above) &&
       (this.#isPlain || table[row * ROW_NUMBERS] !== table[(row + 1) * ROW_NUMBERS])
     ) {
       row += 1;

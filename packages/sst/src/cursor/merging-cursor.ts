@@ -145,7 +145,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   /**
    * Adds rows to `chosen`, from the current one on, and moves on behind them: for as long as each is alone of its key, they
    * lie in the blocks at hand, and there is room. The last row of a block is not chosen: what follows it is not known. With
-   * `asOf` rows are puts that are visible then ({@link Block.isPutAt}), with `below` they have keys below it. No row of the current key may have been
+   * `asOf` rows are puts that are visible then and have timestamps `above` one ({@link Block.isPutAt}), with `below` they have keys below it. No row of the current key may have been
    * passed before.
    */
   chooseLone(
@@ -153,6 +153,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     chosen: ChosenRows,
     asOf: number | undefined,
     below: Uint8Array | undefined,
+    above = -1,
   ): void {
     invariant(this.#forward, 'a merging cursor moves on only after a forward seek');
     if (this.#waiting || this.#steps[this.#source] !== ROW) return;
@@ -168,7 +169,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
       const number = numbers[winner] as number;
       if (row >= (limits[winner] as number) || number === Number.POSITIVE_INFINITY) break;
       const block = blocks[winner] as Block;
-      if (asOf !== undefined && !block.isPutAt(row, asOf)) break;
+      if (asOf !== undefined && !block.isPutAt(row, asOf, above)) break;
       rows[winner] = row + 1;
       numbers[winner] = lanes.numberAt(winner, row + 1);
       let best = winner;

@@ -52,20 +52,30 @@ function blockOf(rows: readonly Row[]): Block {
 it('lone puts are visible puts that no version follows; of puts of distinct keys without an end, all of them', () => {
   const times = fc.constantFrom(0, 2, 4, 5, NEVER);
   fc.assert(
-    fc.property(rowsArbitrary, times, fc.nat(), fc.nat(), (rows, asOf, one, other) => {
-      const from = one % rows.length;
-      const end = other % (rows.length + 1);
-      const isAlone = ({ key }: Row, row: number): boolean =>
-        row + 1 === rows.length || compareBytes(key, (rows[row + 1] as Row).key) !== 0;
-      const isVisible = (row: Row): boolean =>
-        row.kind === PUT && row.timestamp <= asOf && (row.end === NEVER || row.end > asOf);
-      let most = from;
-      while (most < end && isVisible(rows[most] as Row) && isAlone(rows[most] as Row, most)) most += 1;
-      const to = blockOf(rows).lonePutsEnd(from, end, asOf);
-      const isPlain = rows.every((row, at) => row.kind === PUT && row.end === NEVER && isAlone(row, at));
-      expect(to).toBeGreaterThanOrEqual(isPlain ? most : from);
-      expect(to).toBeLessThanOrEqual(most);
-    }),
+    fc.property(
+      rowsArbitrary,
+      times,
+      fc.constantFrom(-1, -1, 0, 2),
+      fc.nat(),
+      fc.nat(),
+      (rows, asOf, above, one, other) => {
+        const from = one % rows.length;
+        const end = other % (rows.length + 1);
+        const isAlone = ({ key }: Row, row: number): boolean =>
+          row + 1 === rows.length || compareBytes(key, (rows[row + 1] as Row).key) !== 0;
+        const isVisible = (row: Row): boolean =>
+          row.kind === PUT &&
+          row.timestamp <= asOf &&
+          row.timestamp > above &&
+          (row.end === NEVER || row.end > asOf);
+        let most = from;
+        while (most < end && isVisible(rows[most] as Row) && isAlone(rows[most] as Row, most)) most += 1;
+        const to = blockOf(rows).lonePutsEnd(from, end, asOf, above);
+        const isPlain = rows.every((row, at) => row.kind === PUT && row.end === NEVER && isAlone(row, at));
+        expect(to).toBeGreaterThanOrEqual(isPlain ? most : from);
+        expect(to).toBeLessThanOrEqual(most);
+      },
+    ),
     { numRuns: 3000 },
   );
 });

@@ -77,8 +77,9 @@ describe('choosing rows that are alone of their keys', () => {
         fc.array(fc.nat(40), { minLength: 1, maxLength: 6 }),
         fc.oneof(fc.constant(undefined), fc.nat(30), fc.constant(NEVER - 1)),
         fc.oneof(fc.constant(undefined), keyArbitrary),
+        fc.oneof(fc.constant(-1), fc.nat(10)),
         fc.boolean(),
-        async (inputs, blockBytes, chunkBytes, mostRows, asOf, below, isLoaded) => {
+        async (inputs, blockBytes, chunkBytes, mostRows, asOf, below, above, isLoaded) => {
           const expected = inputs
             .flatMap((rows, input) => rows.map((row) => ({ row, input })))
             .sort((left, right) => compareRows(left.row, right.row) || left.input - right.input)
@@ -94,7 +95,8 @@ describe('choosing rows that are alone of their keys', () => {
             const most = mostRows[turn % mostRows.length] as number;
             chosen.clear(most);
             // A row of which newer versions were passed is not asked for.
-            if (at === 0 || !hasKeyOf(expected[at - 1], expected[at])) cursor.chooseLone(chosen, asOf, below);
+            if (at === 0 || !hasKeyOf(expected[at - 1], expected[at]))
+              cursor.chooseLone(chosen, asOf, below, above);
             expect(chosen.length).toBeLessThanOrEqual(most);
             for (let index = 0; index < chosen.length; index += 1, at += 1) {
               const row = rowOf(chosen.blocks[index] as Block, chosen.rows[index] as number);
@@ -104,6 +106,7 @@ describe('choosing rows that are alone of their keys', () => {
               expect(below === undefined || compareBytes(row.key, below) < 0).toBe(true);
               if (asOf === undefined) continue;
               expect(row.kind).toBe(PUT);
+              expect(row.timestamp).toBeGreaterThan(above);
               expect(row.timestamp <= asOf && (row.endTimestamp as number) > asOf).toBe(true);
             }
             chosenRows += chosen.length;

@@ -1,0 +1,112 @@
+/**
+ * Ranges of keys in which a scan found no row, and as of when: facts about the past, which never change. Whoever reads there later
+ * needs only what was committed since. So the consumer of a queue goes through what it has deleted once, and not with every scan.
+ *
+ *     keys     [a ─────────────── m) n o p          a scan as of 20 passes a to m, all deleted
+ *     run 25      [c ───────────────── p]           one as of 30 reads this file there, …
+ *     run 18   [a ──────── h]                       … and neither of these
+ *     current  [a ───────────────────────── z]
+ *
+ * Invariants:
+ * - Gaps of a family share no key; the last to be noted has it, unless that is of the past, and the other of a later time.
+ * - A family with operands and a time to live has none: a value that has expired by now may yet be what an operand was applied to.
+ */
+import { compareBytes, copyBytes, type KeyInterval } from '@clortho/base';
+import type { Family } from '../catalog/family.ts';
+import { isBelowUpper } from './file-bounds.ts';
+import type { ReadTime } from './read-time.ts';
+
+/** What a gap takes beside its keys, roughly. */
+const GAP_BYTES = 400;
+/** To go through this part of a block takes as long as to seek. */
+const WALKED_FRACTION = 1 / 8;
+
+/** Keys of which no version up to a timestamp counts. */
+export interface Gap extends KeyInterval {
+  readonly floor: number;
+}
+
+interface NotedGap extends Gap {
+  readonly family: number;
+  /** Rows of it had expired by then, and not necessarily before. */
+  readonly expiryAt: number;
+}
+
+/** See the module. */
+export class KnownGaps {
+  /** A scan goes through so many bytes of hidden rows before it looks for a way past them. */
+  readonly walkedBytesMin: number;
+  readonly #bytesMax: number;
+  #bytes = 0;
+  /** By family and key. */
+  readonly #sorted: NotedGap[] = [];
+  /** The same, the one that was noted first at the beginning. */
+  readonly #aged = new Set<NotedGap>();
+
+  /** Knows nothing yet, and will take `bytesMax` bytes of memory at most. `blockBytes` is the size of the store's blocks. */
+  constructor(bytesMax: number, blockBytes: number) {
+    this.#bytesMax = bytesMax;
+    this.walkedBytesMin = blockBytes * WALKED_FRACTION;
+  }
+
+  /** Returns the gap that holds a key, if a read at `time` may rely on it. */
+  find({ record }: Family, time: ReadTime, key: Uint8Array): Gap | undefined {
+    const gap = this.#sorted[this.#firstReaching(record.number, key)];
+    if (gap?.family !== record.number || compareBytes(key, gap.start) < 0) return undefined;
+    return gap.floor <= time.asOf && gap.expiryAt <= time.expiryAt ? gap : undefined;
+  }
+
+  /** Notes that a read at `time` found no row in an interval of one shard, which is not empty. Its bounds are copied. */
+  note({ record }: Family, time: ReadTime, { start, end }: KeyInterval): void {
+    if (record.merge !== undefined && record.ttlMs !== 0) return;
+    const family = record.number;
+    const first = this.#firstReaching(family, start);
+    const met: NotedGap[] = [];
+    for (let gap = this.#sorted[first]; gap?.family === family; gap = this.#sorted[first + met.length]) {
+      if (!isBelowUpper({ upper: end }, gap.start)) break;
+      if (gap.floor > time.asOf && !time.latest) return;
+      met.push(gap);
+    }
+    const { asOf: floor, expiryAt } = time;
+    const noted: NotedGap = { family, start: copyBytes(start), end: end && copyBytes(end), floor, expiryAt };
+    const [below, above] = [met[0], met.at(-1)];
+    const gaps = [noted];
+    if (below !== undefined && compareBytes(below.start, start) < 0)
+      gaps.unshift({ ...below, end: noted.start });
+    if (above !== undefined && noted.end !== undefined && isBelowUpper({ upper: above.end }, noted.end))
+      gaps.push({ ...above, start: noted.end });
+    this.#replace(first, met.length, gaps);
+    for (const oldest of this.#aged) {
+      if (this.#bytes <= this.#bytesMax) break;
+      this.#replace(this.#firstReaching(oldest.family, oldest.start), 1, []);
+    }
+  }
+
+  #replace(first: number, count: number, gaps: readonly NotedGap[]): void {
+    for (const gap of this.#sorted.splice(first, count, ...gaps)) {
+      this.#aged.delete(gap);
+      this.#bytes -= weightOf(gap);
+    }
+    for (const gap of gaps) {
+      this.#aged.add(gap);
+      this.#bytes += weightOf(gap);
+    }
+  }
+
+  /** Returns the place of the first gap of a family that ends above a key; without one, where it would be. */
+  #firstReaching(family: number, key: Uint8Array): number {
+    let low = 0;
+    let high = this.#sorted.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const gap = this.#sorted[middle] as NotedGap;
+      if (gap.family === family ? isBelowUpper({ upper: gap.end }, key) : gap.family > family) high = middle;
+      else low = middle + 1;
+    }
+    return low;
+  }
+}
+
+function weightOf({ start, end }: Gap): number {
+  return GAP_BYTES + start.length + (end?.length ?? 0);
+}

@@ -1,0 +1,279 @@
+/** Scans through many keys that have no row: they find what the model does, and go through little. */
+import { ClorthoError, encodeUtf8, systemClock } from '@clortho/base';
+import { type ModelOperation, type ModelRow, type ModelSnapshot, referenceModel } from '@clortho/testkit';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type OpenOptions, open, type ScanOptions, type Snapshot, type Store } from '../src/index.ts';
+import { rowsOf, text } from './support/answers.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
+
+const START = 1_700_000_000_000_000;
+const keyOf = (number: number): Uint8Array => encodeUtf8(`key/${String(number).padStart(6, '0')}`);
+const numbers = (from: number, count: number): number[] =>
+  Array.from({ length: count }, (_, at) => from + at);
+
+describe('beside the model', () => {
+  const KEYS = 40;
+  const TTL_MS = 5;
+  const append = (older: Uint8Array, newer: Uint8Array): Uint8Array => Buffer.concat([older, newer]);
+  const kinds = [
+    {},
+    { merge: true },
+    { ttlMs: TTL_MS },
+    { ttlMs: TTL_MS, merge: true },
+    { forgetTimestamps: true },
+  ] as const;
+  const place = fc.nat(KEYS);
+  const maybe = <T>(arbitrary: fc.Arbitrary<T>) => fc.option(arbitrary, { nil: undefined, freq: 2 });
+  const stretch = fc.record({
+    type: fc.constantFrom('put', 'put', 'merge', 'del', 'del', 'deleteRange'),
+    from: place,
+    count: fc.oneof(fc.constant(1), fc.integer({ min: 1, max: KEYS })),
+  });
+  const scan = fc.record({
+    bounds: fc.tuple(maybe(place), maybe(place)),
+    reverse: fc.boolean(),
+    limit: maybe(fc.integer({ min: 1, max: 5 })),
+    commitsAgo: maybe(fc.nat(6)),
+    failingGet: maybe(fc.nat(12)),
+  });
+  const step = fc.record({
+    stretches: fc.array(stretch, { minLength: 1, maxLength: 3 }),
+    afterMs: fc.nat(3),
+    then: fc.constantFrom(...Array<undefined>(12), 'compact', 'compact', 'split', 'truncate', 'snapshot'),
+    scans: fc.array(scan, { maxLength: 3 }),
+  });
+  const configuration = fc.record({
+    tuning: fc.record({
+      blockBytes: fc.constantFrom(16, 200, 1000),
+      fileBytes: fc.constantFrom(200, 100_000),
+      deltaRuns: fc.constantFrom(1, 3),
+      runsMax: fc.constantFrom(3, 32),
+      partBytes: fc.constantFrom(400, 100_000),
+      moveBytes: fc.constantFrom(1, 100_000),
+      historyBucketMs: fc.constantFrom(2, 1000),
+      headFileBytes: fc.constantFrom(0, 100_000),
+      threads: fc.constant(0),
+    }),
+    cacheBytes: fc.constantFrom(0, 120_000, 10_000_000),
+    tableBytes: fc.constantFrom(0, 1_000_000),
+    compaction: fc.constantFrom('auto', 'manual'),
+  });
+
+  it('every scan has the rows of its time, also where it has to start over', async () => {
+    const steps = fc.array(step, { minLength: 5, maxLength: 25, size: 'max' });
+    const property = fc.asyncProperty(
+      fc.constantFrom(...kinds),
+      configuration,
+      steps,
+      async (kind, options, all) => {
+        let now = START;
+        let getsLeft = -1;
+        const merges = 'merge' in kind;
+        const { objects, registers } = newBackends();
+        const store = await open('memory:', {
+          ...options,
+          registers,
+          objects: hookedObjects(objects, (call) => {
+            if (call === 'get' && getsLeft-- === 0)
+              throw new ClorthoError('CLORTHO_CORRUPT', 'damaged on the way');
+          }),
+          clock: { ...systemClock, now: () => now },
+          families: { default: { ...kind, merge: merges ? 'append' : undefined } },
+        });
+        const family = {
+          ttlMs: 'ttlMs' in kind ? kind.ttlMs : undefined,
+          merge: merges ? append : undefined,
+        };
+        const model = referenceModel({ families: { default: family }, now: () => now });
+        const snapshots: [Snapshot, ModelSnapshot][] = [];
+        const told = (rows: readonly ModelRow[]): string[] =>
+          rows.map(({ key, value }) => `${text(key)}=${text(value)}`);
+        try {
+          for (const [turn, { stretches, afterMs, then, scans }] of all.entries()) {
+            const value = encodeUtf8(`${turn},`);
+            const operations = stretches.flatMap(({ type, from, count }): ModelOperation[] => {
+              if (type === 'deleteRange') return [{ type, start: keyOf(from), end: keyOf(from + count) }];
+              const keys = numbers(from, count).map(keyOf);
+              if (type === 'del') return keys.map((key) => ({ type, key }));
+              return keys.map((key) => ({ type: merges ? type : 'put', key, value }));
+            });
+            now += 1;
+            const { timestamp } = await store.write(operations);
+            model.apply(timestamp, operations);
+            now += 1000 * afterMs;
+            if (then === 'compact') await store.compact();
+            if (then === 'snapshot') snapshots.push([await store.snapshot(), model.snapshot()]);
+            if (then === 'split') await splitAt(store, keyOf(stretches[0]?.from ?? 0));
+            if (then === 'truncate') {
+              await store.truncateHistory(timestamp);
+              model.truncate(timestamp);
+            }
+            for (const { bounds, reverse, limit, commitsAgo, failingGet = -1 } of scans) {
+              const [gte, lt] = bounds
+                .toSorted((a, b) => (a as number) - (b as number))
+                .map((at) => (at === undefined ? at : keyOf(at)));
+              const range =
+                reverse && lt === undefined ? { lt: gte, reverse, limit } : { gte, lt, reverse, limit };
+              const past =
+                commitsAgo === undefined ? undefined : model.commits.at(-1 - commitsAgo)?.timestamp;
+              const asOf = past && Math.max(past, model.horizon);
+              getsLeft = options.compaction === 'manual' ? failingGet : -1;
+              expect(await rowsOf(store.scan({ ...range, asOf }))).toEqual(
+                told(model.scan('default', range, asOf)),
+              );
+              getsLeft = -1;
+              for (const [snapshot, then] of snapshots.slice(-1))
+                expect(await rowsOf(snapshot.scan(range))).toEqual(told(then.scan('default', range)));
+            }
+          }
+        } finally {
+          await store.close();
+        }
+      },
+    );
+    await fc.assert(property, { numRuns: Number(process.env.CLORTHO_RUNS ?? 150) });
+  }, 240_000);
+
+  async function splitAt(store: Store, key: Uint8Array): Promise<void> {
+    const shard = (await store.stats()).shards.findLast(({ lower }) => Buffer.compare(lower, key) <= 0);
+    if (shard !== undefined && Buffer.compare(shard.lower, key) < 0) await store.splitShard(shard.shard, key);
+  }
+});
+
+describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (reverse) => {
+  const ROWS = 20_000;
+  /** Keys in the order of the scan. */
+  const keyAt = (place: number): Uint8Array => keyOf(reverse ? 500_000 - place : place);
+  const puts = (from: number, count: number) =>
+    numbers(from, count).map(
+      (place) => ({ type: 'put', key: keyAt(place), value: 'v'.repeat(100) }) as const,
+    );
+  const dels = (from: number, count: number) =>
+    numbers(from, count).map((place) => ({ type: 'del', key: keyAt(place) }) as const);
+  const deleteRange = (from: number, count: number) => {
+    const [start, end] = reverse
+      ? [keyAt(from + count - 1), keyAt(from - 1)]
+      : [keyAt(from), keyAt(from + count)];
+    return { type: 'deleteRange', start, end } as const;
+  };
+
+  async function newStore(options: OpenOptions = {}): Promise<Store> {
+    const store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 }, ...options });
+    await store.write(puts(0, ROWS));
+    await store.compact();
+    return store;
+  }
+
+  /** Returns how often the cache is asked for a block to find that the first row is that of a place. */
+  async function blocksUpTo(
+    store: Store,
+    place: number | undefined,
+    options: ScanOptions = {},
+  ): Promise<number> {
+    const asked = async (): Promise<number> => {
+      const { hits, misses } = (await store.stats()).blockCache;
+      return hits + misses;
+    };
+    const before = await asked();
+    const keys = (await rowsOf(store.scan({ ...options, reverse, limit: 1 }))).map(
+      (row) => row.split('=')[0],
+    );
+    expect(keys).toEqual(place === undefined ? [] : [text(keyAt(place))]);
+    return (await asked()) - before;
+  }
+
+  it('are few under a range delete', async () => {
+    const store = await newStore();
+    await store.write([deleteRange(0, ROWS - 10)]);
+    expect(await blocksUpTo(store, ROWS - 10)).toBeLessThanOrEqual(3);
+    await store.close();
+  });
+
+  it('are few under many that touch each other, and in the past only those of its time count', async () => {
+    const store = await newStore({ cacheBytes: 0 });
+    const times: number[] = [];
+    for (let from = 0; from < ROWS - 1000; from += 1000)
+      times.push((await store.write([deleteRange(from, 1000)])).timestamp);
+    expect(await blocksUpTo(store, ROWS - 1000)).toBeLessThanOrEqual(3);
+    expect(await blocksUpTo(store, 10_000, { asOf: times[9] })).toBeLessThanOrEqual(3);
+    await store.close();
+  });
+
+  it('are few of files that have expired', async () => {
+    let now = START;
+    const clock = { ...systemClock, now: () => now };
+    const store = await newStore({ clock, cacheBytes: 0, families: { default: { ttlMs: 1000 } } });
+    now += 2_000_000;
+    await store.write(puts(ROWS, 10));
+    expect(await blocksUpTo(store, ROWS)).toBeLessThanOrEqual(4);
+    await store.close();
+  });
+
+  it('do not grow with what the consumer of a queue has deleted', async () => {
+    const store = await newStore();
+    for (let head = 0; head < ROWS; head += 1000) {
+      // A block in every run for each of three legs, and what was deleted since the last scan.
+      const runs = head / 1000;
+      expect(await blocksUpTo(store, head)).toBeLessThanOrEqual(2 * runs + 10);
+      await store.write([...dels(head, 1000), ...puts(ROWS + head, 10)]);
+    }
+    await store.close();
+  });
+
+  it('are few the second time that nothing is found, and what is written there later is', async () => {
+    const store = await newStore();
+    await store.write(dels(0, ROWS));
+    expect(await blocksUpTo(store, undefined)).toBeGreaterThan(50);
+    expect(await blocksUpTo(store, undefined)).toBeLessThanOrEqual(4);
+    await store.write(puts(12_345, 1));
+    expect(await blocksUpTo(store, 12_345)).toBeLessThanOrEqual(6);
+    await store.close();
+  });
+
+  it('are few for the newest state although a gap was found as of a time that was closed after it', async () => {
+    let now = START;
+    const store = await newStore({ clock: { ...systemClock, now: () => now } });
+    await store.write(dels(0, ROWS));
+    now += 1000;
+    await blocksUpTo(store, undefined, { asOf: now });
+    await blocksUpTo(store, undefined);
+    expect(await blocksUpTo(store, undefined)).toBeLessThanOrEqual(4);
+    await store.close();
+  });
+
+  it('come in few requests where many ranges of some blocks each were deleted', async () => {
+    const backends = newBackends();
+    const options: OpenOptions = {
+      ...backends,
+      families: { default: { codec: 'none' } },
+      tuning: { threads: 0, blockBytes: 4096 },
+    };
+    const writer = await newStore(options);
+    await writer.write(numbers(0, ROWS / 100).map((at) => deleteRange(100 * at + 1, 99)));
+    await writer.close();
+    const store = await open('memory:', { ...options, compaction: 'manual' });
+    expect(await rowsOf(store.scan({ reverse }))).toHaveLength(ROWS / 100);
+    expect((await store.stats()).objects.gets).toBeLessThan(30);
+    await store.close();
+  });
+});
+
+it('what statistics rule out is no gap', async () => {
+  const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
+  const store = await open('memory:', { compaction: 'manual', families: { default: { statistics } } });
+  await store.write([{ type: 'put', key: keyOf(500), value: 'a' }]);
+  const others = numbers(0, 1000).filter((number) => number !== 500);
+  await store.write(others.map((number) => ({ type: 'put', key: keyOf(number), value: 'b' })));
+  await store.write([
+    ...others.map((number) => ({ type: 'del', key: keyOf(number) }) as const),
+    { type: 'put', key: 'z', value: 'b' },
+  ]);
+  const mayMatch = ({ first }: Record<string, unknown>): boolean =>
+    (first as { max: number } | undefined)?.max !== 97;
+  expect(await rowsOf(store.scan({ prune: { mayMatch, where: ({ value }) => value[0] !== 97 } }))).toEqual([
+    'z=b',
+  ]);
+  expect(await rowsOf(store.scan())).toEqual(['key/000500=a', 'z=b']);
+  await store.close();
+});
