@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type ScanOptions, type Snapshot, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
+import { noise } from './support/noise.ts';
 
 const START = 1_700_000_000_000_000;
 const keyOf = (number: number): Uint8Array => encodeUtf8(`key/${String(number).padStart(6, '0')}`);
@@ -231,6 +232,20 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     await store.close();
   });
 
+  it('are few behind rows that stay, where deletes take far less room than the time to pass them', async () => {
+    const store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
+    await store.write([...puts(0, 500), ...dels(500, 5 * ROWS)]);
+    const asked = async (): Promise<number> => {
+      const before = (await store.stats()).blockCache;
+      expect(await rowsOf(store.scan({ reverse }))).toHaveLength(500);
+      const { hits, misses } = (await store.stats()).blockCache;
+      return hits + misses - before.hits - before.misses;
+    };
+    const first = await asked();
+    expect(await asked()).toBeLessThan(first / 3);
+    await store.close();
+  });
+
   it('are few for the newest state although a gap was found as of a time that was closed after it', async () => {
     let now = START;
     const store = await newStore({ clock: { ...systemClock, now: () => now } });
@@ -242,21 +257,59 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     await store.close();
   });
 
-  it('come in few requests where many ranges of some blocks each were deleted', async () => {
-    const backends = newBackends();
-    const options: OpenOptions = {
-      ...backends,
-      families: { default: { codec: 'none' } },
-      tuning: { threads: 0, blockBytes: 4096 },
-    };
-    const writer = await newStore(options);
-    await writer.write(numbers(0, ROWS / 100).map((at) => deleteRange(100 * at + 1, 99)));
+  /** Returns the GETs, and their part of all bytes, of a scan of large rows that is cold, and finds one row after so many that are deleted. */
+  async function costOf(deleted: number): Promise<{ readonly gets: number; readonly part: number }> {
+    const rows = 24_000;
+    const options: OpenOptions = { ...newBackends(), compaction: 'manual', tuning: { threads: 0 } };
+    const writer = await open('memory:', options);
+    await writer.write(
+      numbers(0, rows).map((place) => ({ type: 'put', key: keyAt(place), value: noise(place, 1000) })),
+    );
+    await writer.compact();
+    await writer.write(
+      numbers(0, rows / (deleted + 1)).map((at) => deleteRange((deleted + 1) * at + 1, deleted)),
+    );
     await writer.close();
-    const store = await open('memory:', { ...options, compaction: 'manual' });
-    expect(await rowsOf(store.scan({ reverse }))).toHaveLength(ROWS / 100);
-    expect((await store.stats()).objects.gets).toBeLessThan(30);
+    const store = await open('memory:', options);
+    expect(await rowsOf(store.scan({ reverse }))).toHaveLength(rows / (deleted + 1));
+    const { objects, totals } = await store.stats();
     await store.close();
+    return { gets: objects.gets, part: objects.bytesGot / totals.current.bytes };
+  }
+
+  it.each([99, 1199])(
+    'come in large requests where ranges of %i KB each were deleted: to jump would save less than it costs',
+    async (deleted) => {
+      const { gets, part } = await costOf(deleted);
+      expect(gets).toBeLessThan(45);
+      expect(part).toBeLessThan(1.05);
+    },
+  );
+
+  it('are a small part of all where ranges of 8 MB each were deleted', async () => {
+    const { gets, part } = await costOf(7999);
+    expect(gets).toBeLessThan(15);
+    expect(part).toBeLessThan(0.1);
   });
+});
+
+it('what has gone with the limits of a log is no gap for whoever reads the moment before', async () => {
+  let now = START;
+  const store = await open('memory:', {
+    compaction: 'manual',
+    clock: { ...systemClock, now: () => now },
+    families: { default: { kind: 'log', log: { windowMs: 1000, retainMs: 3000 } } },
+  });
+  await store.write(numbers(1000, 1000).map((number) => ({ type: 'put', key: keyOf(number), value: 'old' })));
+  now += 4_000_000;
+  await store.write(numbers(0, 1000).map((number) => ({ type: 'del', key: keyOf(number) })));
+  await store.transact(async (transaction) => {
+    expect(await rowsOf(transaction.scan())).toHaveLength(1000);
+    await store.compact();
+    expect(await rowsOf(store.scan())).toEqual([]);
+    expect(await rowsOf(transaction.scan())).toHaveLength(1000);
+  });
+  await store.close();
 });
 
 it('what statistics rule out is no gap', async () => {

@@ -64,8 +64,11 @@ describe('RangeDeleteIndex', () => {
           const bounds = ranges
             .filter(({ start, end }) => compareBytes(start, end) < 0)
             .flatMap(({ start, end }) => [start, end]);
-          expect(index.boundAbove(key, 0, key.length)).toEqual(
-            bounds.sort(compareBytes).find((bound) => compareBytes(bound, key) > 0),
+          const isAbove = (bound: Uint8Array): boolean => compareBytes(bound, key) > 0;
+          bounds.sort(compareBytes);
+          expect(index.boundFrom(key, 0, key.length, 1)).toEqual(bounds.find(isAbove));
+          expect(index.boundFrom(key, 0, key.length, -1)).toEqual(
+            bounds.findLast((bound) => !isAbove(bound)),
           );
 
           const newest = keys.map((other) => index.newestCovering(other, asOf));

@@ -4,23 +4,30 @@
  *     keys     a  b  ·  ·  ·  ·  ·  ·  ·  ·  ·  ·  ·  ·  ·  ·  ·  t       · is deleted, has expired, or comes later than the read
  *                    └ first  └ look: a gap ──────────────┘       └ the end: noted, for the next scan
  *
- * To jump is to seek again in all files, and to read ahead from one block on. So a scan looks for a gap only once it has walked as far
- * through hidden rows as it had come before: what jumps cost stays in proportion to what walking did.
+ * To jump is to seek again in all files, to let go of what was read ahead, and to read ahead from one block on. That costs the more, the
+ * further a scan has come. So it looks for a gap only once it has walked as far through hidden rows as it had come before, and jumps only
+ * over several times as much.
  */
-import { EMPTY_BYTES, type KeyInterval, keyInterval, keySuccessor } from '@clortho/base';
+import { EMPTY_BYTES, intersectIntervals, isEmptyInterval, keyInterval, keySuccessor } from '@clortho/base';
 import type { VersionGroup, VersionRules } from '@clortho/compaction';
+import { currentWithin } from './file-bounds.ts';
 import type { Gap, KnownGaps } from './known-gaps.ts';
-import type { LookupTarget } from './lookup.ts';
 import { expiredUpTo, NO_FLOOR } from './read-time.ts';
+import { type ShardRange, wantedOf } from './shard-cursor.ts';
 
-/** However far a scan has come, it looks after so many bytes: no more is read ahead. */
-const WALKED_BYTES_MAX = 1024 * 1024;
+/** To walk through this part of a block takes as long as to seek. */
+const WALKED_BLOCKS_MIN = 1 / 8;
+/** A scan that has come further than this reads no more ahead. */
+const COME_BYTES_MAX = 1024 * 1024;
+/** To read so many times that from S3 takes as long as the requests in which it has grown. */
+const SAVED_TIMES_MIN = 4;
+/** To walk past a row takes as long as to read so many bytes more: a delete has two or three in its file. */
+const ROW_BYTES = 20;
 
 /** See the module. */
 export class HiddenKeys {
   readonly #gaps: KnownGaps;
-  readonly #target: LookupTarget;
-  readonly #reverse: boolean;
+  readonly #range: ShardRange;
   /** The first of them, in its block; `undefined` while there is none. */
   #firstBytes: Uint8Array | undefined;
   #firstStart = 0;
@@ -32,10 +39,9 @@ export class HiddenKeys {
   #areMany = false;
 
   /** There are none yet. */
-  constructor(gaps: KnownGaps, target: LookupTarget, reverse: boolean) {
+  constructor(gaps: KnownGaps, range: ShardRange) {
     this.#gaps = gaps;
-    this.#target = target;
-    this.#reverse = reverse;
+    this.#range = range;
   }
 
   /** Whether the last key was hidden. */
@@ -43,8 +49,11 @@ export class HiddenKeys {
     return this.#firstBytes !== undefined;
   }
 
-  /** Adds the key of a group, after `shownBytes` of rows in all. Now and then returns a gap that holds it, with the highest floor there is. */
-  add(group: VersionGroup, rules: VersionRules, shownBytes: number): Gap | undefined {
+  /**
+   * Adds the key of a group, which a leg with `floor` has come to after `shownBytes` of rows in all. Now and then returns keys of the scan right
+   * behind it, some at least, that have a higher floor and are worth a jump.
+   */
+  add(group: VersionGroup, rules: VersionRules, floor: number, shownBytes: number): Gap | undefined {
     if (this.#firstBytes === undefined) {
       this.#firstBytes = group.keyBytes;
       this.#firstStart = group.keyStart;
@@ -53,44 +62,72 @@ export class HiddenKeys {
     }
     this.#walked += group.bytesPassed;
     if (this.#walked < this.#lookAt) return undefined;
-    this.#lookLater(shownBytes);
+    const come = this.#lookLater(shownBytes);
     this.#areMany = true;
-    const { family, time } = this.#target;
+    const { interval, reverse } = this.#range;
     const key = group.key();
+    const gap = this.#gapAround(key, group.length > 0 ? (group.timestamps[0] as number) : floor, rules);
+    const rest = reverse ? keyInterval(interval.start, key) : keyInterval(keySuccessor(key), interval.end);
+    const { start, end } = intersectIntervals(rest, gap);
+    const ahead = { start, end, floor: gap.floor };
+    if (gap.floor <= floor || isEmptyInterval(ahead)) return undefined;
+    // Within its first block, a scan has nothing to lose.
+    return this.#saves(ahead, floor, SAVED_TIMES_MIN * (come - this.#gaps.blockBytes)) ? ahead : undefined;
+  }
+
+  /** They end at the key of a group, which has a row. */
+  endAt(group: VersionGroup): void {
+    if (this.#areMany) this.#note(this.#range.reverse ? keySuccessor(group.key()) : group.key());
+    this.#firstBytes = undefined;
+  }
+
+  /** The scan has come to the end of its interval. */
+  end(): void {
+    const { interval, reverse } = this.#range;
+    if (this.#areMany) this.#note(reverse ? interval.start : interval.end);
+    this.#firstBytes = undefined;
+  }
+
+  /** Returns how far the scan counts as having come. */
+  #lookLater(shownBytes: number): number {
+    const come = Math.min(shownBytes + this.#walked, COME_BYTES_MAX);
+    this.#lookAt = this.#walked + Math.max(WALKED_BLOCKS_MIN * this.#gaps.blockBytes, come);
+    return come;
+  }
+
+  /** Returns the gap with the highest floor that holds a key: by the time to live, by range deletes above its `newest` version, or a known one. */
+  #gapAround(key: Uint8Array, newest: number, rules: VersionRules): Gap {
+    const { family, time } = this.#range.target;
     const expired = family.record.merge === undefined ? expiredUpTo(rules, time) : NO_FLOOR;
     let best: Gap = { start: EMPTY_BYTES, end: undefined, floor: expired };
-    const newest = group.length > 0 ? (group.timestamps[0] as number) : NO_FLOOR;
-    const deleted = rules.rangeDeletes?.coverFrom(key, this.#reverse ? -1 : 1, newest, time.asOf);
+    const deleted = rules.rangeDeletes?.coverFrom(key, this.#range.reverse ? -1 : 1, newest, time.asOf);
     if (deleted !== undefined && deleted.timestamp - 1 > best.floor)
       best = { start: deleted.start, end: deleted.end, floor: deleted.timestamp - 1 };
     const known = this.#gaps.find(family, time, key);
     return known !== undefined && known.floor > best.floor ? known : best;
   }
 
-  /** They end at the key of a group, which has a row. */
-  endAt(group: VersionGroup): void {
-    if (this.#areMany) this.#note(this.#reverse ? keySuccessor(group.key()) : group.key());
-    this.#firstBytes = undefined;
-  }
-
-  /** The scan has come to the end of its interval. */
-  endWith({ start, end }: KeyInterval): void {
-    if (this.#areMany) this.#note(this.#reverse ? start : end);
-    this.#firstBytes = undefined;
+  /** Tells whether a gap has so many bytes in files that its floor leaves out, and `floor` does not. One that is not open counts whole. */
+  #saves(gap: Gap, floor: number, bytesMin: number): boolean {
+    const { tables, files, time } = this.#range.target;
+    let left = bytesMin;
+    for (const tier of [currentWithin(files.current, gap), files.delta, files.history]) {
+      for (const file of left > 0 ? wantedOf(tier, gap, time, floor) : []) {
+        if (file.maxTimestamp > gap.floor) continue;
+        const { start, end } = intersectIntervals(gap, keyInterval(file.lower, file.upper));
+        const { bytes } = tables.get(file)?.extentOf(start, end) ?? file;
+        left -= bytes * (1 + (ROW_BYTES * file.rows) / file.bytes);
+        if (left <= 0) break;
+      }
+    }
+    return left <= 0;
   }
 
   #note(bound: Uint8Array | undefined): void {
-    const { family, time } = this.#target;
+    const { target, reverse } = this.#range;
     const first = (this.#firstBytes as Uint8Array).subarray(this.#firstStart, this.#firstEnd);
-    const keys = this.#reverse
-      ? keyInterval(bound as Uint8Array, keySuccessor(first))
-      : keyInterval(first, bound);
-    this.#gaps.note(family, time, keys);
+    const keys = reverse ? keyInterval(bound as Uint8Array, keySuccessor(first)) : keyInterval(first, bound);
+    this.#gaps.note(target.family, target.time, keys);
     this.#areMany = false;
-  }
-
-  #lookLater(shownBytes: number): void {
-    const come = Math.min(shownBytes + this.#walked, WALKED_BYTES_MAX);
-    this.#lookAt = this.#walked + Math.max(this.#gaps.walkedBytesMin, come);
   }
 }

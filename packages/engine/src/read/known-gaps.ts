@@ -10,6 +10,7 @@
  * Invariants:
  * - Gaps of a family share no key; the last to be noted has it, unless that is of the past, and the other of a later time.
  * - A family with operands and a time to live has none: a value that has expired by now may yet be what an operand was applied to.
+ * - Nor has a log with limits: its rows go without a commit, and are still there for whoever reads an older view of the same time.
  */
 import { compareBytes, copyBytes, type KeyInterval } from '@clortho/base';
 import type { Family } from '../catalog/family.ts';
@@ -18,8 +19,6 @@ import type { ReadTime } from './read-time.ts';
 
 /** What a gap takes beside its keys, roughly. */
 const GAP_BYTES = 400;
-/** To go through this part of a block takes as long as to seek. */
-const WALKED_FRACTION = 1 / 8;
 
 /** Keys of which no version up to a timestamp counts. */
 export interface Gap extends KeyInterval {
@@ -34,8 +33,8 @@ interface NotedGap extends Gap {
 
 /** See the module. */
 export class KnownGaps {
-  /** A scan goes through so many bytes of hidden rows before it looks for a way past them. */
-  readonly walkedBytesMin: number;
+  /** The size of the store's blocks, by which scans judge what is many. */
+  readonly blockBytes: number;
   readonly #bytesMax: number;
   #bytes = 0;
   /** By family and key. */
@@ -43,10 +42,10 @@ export class KnownGaps {
   /** The same, the one that was noted first at the beginning. */
   readonly #aged = new Set<NotedGap>();
 
-  /** Knows nothing yet, and will take `bytesMax` bytes of memory at most. `blockBytes` is the size of the store's blocks. */
+  /** Knows nothing yet, and will take `bytesMax` bytes of memory at most. */
   constructor(bytesMax: number, blockBytes: number) {
     this.#bytesMax = bytesMax;
-    this.walkedBytesMin = blockBytes * WALKED_FRACTION;
+    this.blockBytes = blockBytes;
   }
 
   /** Returns the gap that holds a key, if a read at `time` may rely on it. */
@@ -58,7 +57,12 @@ export class KnownGaps {
 
   /** Notes that a read at `time` found no row in an interval of one shard, which is not empty. Its bounds are copied. */
   note({ record }: Family, time: ReadTime, { start, end }: KeyInterval): void {
-    if (record.merge !== undefined && record.ttlMs !== 0) return;
+    if (
+      (record.merge !== undefined && record.ttlMs !== 0) ||
+      record.retainMs !== 0 ||
+      record.retainBytes !== 0
+    )
+      return;
     const family = record.number;
     const first = this.#firstReaching(family, start);
     const met: NotedGap[] = [];

@@ -11,13 +11,7 @@
  * - Rows come in key order (reversed with `reverse`), each key at most once. Current is trusted to have one row per key, also across blocks.
  * - A row that is gathered is what a point lookup at the same time finds, unless files or blocks were skipped by `mayMatch`.
  */
-import {
-  intersectIntervals,
-  isEmptyInterval,
-  type KeyInterval,
-  keyInterval,
-  keySuccessor,
-} from '@clortho/base';
+import { isEmptyInterval, type KeyInterval, keyInterval } from '@clortho/base';
 import {
   collectGroup,
   collectGroupBackward,
@@ -150,34 +144,30 @@ export class ShardScan {
   /** Passes a key that has no row to show, and what is known to be like it. */
   #pass(group: VersionGroup, rules: VersionRules, shownBytes: number): void {
     if (this.#gaps === undefined) return;
-    const { target, interval, reverse } = this.#range;
-    this.#hiddenKeys ??= new HiddenKeys(this.#gaps, target, reverse);
-    const gap = this.#hiddenKeys.add(group, rules, shownBytes);
-    if (gap === undefined || gap.floor <= this.#leg.floor) return;
-    const key = group.key();
-    const rest = reverse ? keyInterval(interval.start, key) : keyInterval(keySuccessor(key), interval.end);
-    this.#enter(intersectIntervals(rest, gap), gap.floor);
+    this.#hiddenKeys ??= new HiddenKeys(this.#gaps, this.#range);
+    const gap = this.#hiddenKeys.add(group, rules, this.#leg.floor, shownBytes);
+    if (gap !== undefined) this.#enter(gap, gap.floor);
   }
 
   /** Goes on behind the leg, in all files; `false` if the interval ends with it. */
   #leaveLeg(): boolean {
-    const { interval, reverse } = this.#range;
     if (this.#leg.floor !== NO_FLOOR) {
+      const { interval, reverse } = this.#range;
       const { start, end } = this.#leg.interval;
       const rest = reverse ? keyInterval(interval.start, start) : end && keyInterval(end, interval.end);
-      if (rest !== undefined && this.#enter(rest, NO_FLOOR)) return true;
+      if (rest !== undefined && !isEmptyInterval(rest)) {
+        this.#enter(rest, NO_FLOOR);
+        return true;
+      }
     }
-    this.#hiddenKeys?.endWith(interval);
+    this.#hiddenKeys?.end();
     return false;
   }
 
-  /** Begins a leg, unless it would have no keys. */
-  #enter(interval: KeyInterval, floor: number): boolean {
-    if (isEmptyInterval(interval)) return false;
+  #enter(interval: KeyInterval, floor: number): void {
     const leg = new ScanLeg(this.#range, interval, floor);
     this.#leg.sources.close();
     this.#leg = leg;
-    return true;
   }
 
   async #loadRules(signal: AbortSignal | undefined): Promise<void> {

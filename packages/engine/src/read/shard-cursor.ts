@@ -146,7 +146,8 @@ function statisticsOf(file: FileEntry, collectors: readonly CollectorDefinition[
   return statistics;
 }
 
-function wantedOf(
+/** Returns the files that may have rows of an interval which count at a time, and lie above `floor`. */
+export function wantedOf(
   files: readonly FileEntry[],
   interval: KeyInterval,
   time: ReadTime,

@@ -5,7 +5,8 @@ import { KnownGaps } from '../../src/read/known-gaps.ts';
 import { ReadTime } from '../../src/read/read-time.ts';
 
 const KEYS = 12;
-const familyOf = (number: number): Family => ({ record: { number, ttlMs: 0 } }) as Family;
+const familyOf = (number: number): Family =>
+  ({ record: { number, ttlMs: 0, retainMs: 0, retainBytes: 0 } }) as Family;
 const keyOf = (number: number): Uint8Array => Uint8Array.of(number);
 const at = (asOf: number, latest = false): ReadTime => new ReadTime(asOf, asOf, latest);
 const between = (start: number, end: number) => ({
