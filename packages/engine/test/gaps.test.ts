@@ -293,6 +293,51 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
   });
 });
 
+describe('rows that a scan has passed', () => {
+  const puts = (from: number, count: number) =>
+    numbers(from, count).map((number) => ({ type: 'put', key: keyOf(number), value: 'put,' }) as const);
+
+  it('are there before they were deleted, behind others that are not', async () => {
+    const store = await open('memory:', { compaction: 'manual' });
+    await store.write(puts(0, 1000));
+    const { timestamp: asOf } = await store.write(puts(0, 999).map(({ key }) => ({ type: 'del', key })));
+    await store.del(keyOf(999));
+    expect(await rowsOf(store.scan())).toEqual([]);
+    expect(await rowsOf(store.scan({ asOf }))).toEqual(['key/000999=put,']);
+    await store.close();
+  });
+
+  it('have expired, and one that came a microsecond later has not', async () => {
+    const store = await open('memory:', {
+      time: 'external',
+      compaction: 'manual',
+      families: { default: { ttlMs: 1 } },
+    });
+    await store.write(puts(0, 1000), { timestamp: 1000 });
+    await store.write(puts(1000, 1), { timestamp: 1001 });
+    await store.del('other', { timestamp: 2000 });
+    expect(await rowsOf(store.scan())).toEqual(['key/001000=put,']);
+    await store.close();
+  });
+
+  it('have expired, and are yet what the operand of a clock that lags is applied to', async () => {
+    let now = START;
+    const store = await open('memory:', {
+      compaction: 'manual',
+      clock: { ...systemClock, now: () => now },
+      families: { default: { ttlMs: 5, merge: 'append' } },
+    });
+    await store.write(puts(0, 1000));
+    now = START + 6000;
+    expect(await rowsOf(store.scan())).toEqual([]);
+    now = START + 4000;
+    await store.write([{ type: 'merge', key: keyOf(999), value: 'operand' }]);
+    now = START + 7000;
+    expect(await rowsOf(store.scan())).toEqual(['key/000999=put,operand']);
+    await store.close();
+  });
+});
+
 it('what has gone with the limits of a log is no gap for whoever reads the moment before', async () => {
   let now = START;
   const store = await open('memory:', {
