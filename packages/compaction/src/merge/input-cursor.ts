@@ -68,9 +68,6 @@ export class InputCursor implements BlockCursor {
   get row(): number {
     return this.#row;
   }
-  get rowStart(): number {
-    return (this.#cursor as SstCursor).rowStart;
-  }
   get rowEnd(): number {
     return this.#rowEnd;
   }

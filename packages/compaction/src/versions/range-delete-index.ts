@@ -111,18 +111,9 @@ export class RangeDeleteIndex {
     return this.newestAt(this.locate(key, 0, key.length), asOf);
   }
 
-  /**
-   * Returns the first start or end above the key `keyBytes[keyStart, keyEnd)`, or backwards the last that is not, a view: up to there, keys are
-   * covered as that one is.
-   */
-  boundFrom(
-    keyBytes: Uint8Array,
-    keyStart: number,
-    keyEnd: number,
-    direction: 1 | -1,
-  ): Uint8Array | undefined {
-    const below = lastAtOrBelow(this.#bounds, keyBytes, keyStart, keyEnd);
-    return this.#bounds[direction === 1 ? below + 1 : below];
+  /** Returns the first start or end above the key `keyBytes[keyStart, keyEnd)`, a view: up to there, keys are covered as that one is. */
+  boundAbove(keyBytes: Uint8Array, keyStart: number, keyEnd: number): Uint8Array | undefined {
+    return this.#bounds[lastAtOrBelow(this.#bounds, keyBytes, keyStart, keyEnd) + 1];
   }
 
   /**

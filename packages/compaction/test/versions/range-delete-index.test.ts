@@ -64,11 +64,8 @@ describe('RangeDeleteIndex', () => {
           const bounds = ranges
             .filter(({ start, end }) => compareBytes(start, end) < 0)
             .flatMap(({ start, end }) => [start, end]);
-          const isAbove = (bound: Uint8Array): boolean => compareBytes(bound, key) > 0;
-          bounds.sort(compareBytes);
-          expect(index.boundFrom(key, 0, key.length, 1)).toEqual(bounds.find(isAbove));
-          expect(index.boundFrom(key, 0, key.length, -1)).toEqual(
-            bounds.findLast((bound) => !isAbove(bound)),
+          expect(index.boundAbove(key, 0, key.length)).toEqual(
+            bounds.sort(compareBytes).find((bound) => compareBytes(bound, key) > 0),
           );
 
           const newest = keys.map((other) => index.newestCovering(other, asOf));

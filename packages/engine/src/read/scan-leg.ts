@@ -3,7 +3,7 @@
  * without a floor.
  *
  * Most rows are puts that are alone of their key. They are taken without being resolved: whole stretches of a block where there is one
- * source and it is read forwards, else as the merge chooses them.
+ * source, as the merge chooses them where there are more.
  */
 import { compareBytes, compareSlices, type KeyInterval } from '@clortho/base';
 import type { VersionRules } from '@clortho/compaction';
@@ -35,11 +35,11 @@ export class ScanLeg {
   step: Step;
   readonly #time: ReadTime;
   readonly #reverse: boolean;
-  /** The only source, if there is one and it is read forwards. */
+  /** The only source, if there is one. */
   readonly #only: BlockCursor | undefined;
-  /** The puts that are being taken have timestamps above this one, and keys on this side of that bound. */
+  /** The puts that are being taken have timestamps above this one, and keys below that. */
   #above = 0;
-  #bound: Uint8Array | undefined;
+  #below: Uint8Array | undefined;
   /** The block that was last asked for that key, and the row there. */
   #bounded: Block | undefined;
   #boundedEnd = 0;
@@ -52,10 +52,10 @@ export class ScanLeg {
     this.#time = range.target.time;
     this.#reverse = range.reverse;
     this.#above = floor;
-    this.#bound = range.reverse ? interval.start : interval.end;
+    this.#below = interval.end;
     const { inputs } = this.sources;
     const { start, end } = interval;
-    this.#only = inputs.length === 1 && !range.reverse ? inputs[0] : undefined;
+    this.#only = inputs.length === 1 ? inputs[0] : undefined;
     const cursor = this.#only ?? new MergingCursor(inputs);
     this.cursor = cursor;
     if (range.reverse) this.step = end === undefined ? cursor.seekLast() : cursor.seekBefore(end);
@@ -74,7 +74,7 @@ export class ScanLeg {
 
   /** Takes puts that need not be resolved, from the first version of a key on, until there are about `rowsMax` or `bytesMax` of rows. */
   takePuts(into: GatheredRows, rules: VersionRules, rowsMax: number, bytesMax: number): void {
-    if (this.step !== ROW || rules.filter !== undefined) return;
+    if (this.step !== ROW || this.#reverse || rules.filter !== undefined) return;
     if (rules.rangeDeletes !== undefined || rules.ttlMicros !== undefined) this.#narrow(rules);
     // No row lies above the newest state.
     const asOf = this.#time.latest ? NEVER : this.#time.asOf;
@@ -90,13 +90,11 @@ export class ScanLeg {
     const { keyBytes, keyStart, keyEnd } = this.cursor;
     const fragment = rangeDeletes.locate(keyBytes, keyStart, keyEnd);
     this.#above = Math.max(this.#above, rangeDeletes.newestAt(fragment, this.#time.asOf) - 1);
-    const direction = this.#reverse ? -1 : 1;
-    const next = rangeDeletes.boundFrom(keyBytes, keyStart, keyEnd, direction);
-    const last = this.#reverse ? this.interval.start : this.interval.end;
-    const bound =
-      next === undefined || (last !== undefined && direction * compareBytes(last, next) < 0) ? last : next;
-    if (bound !== this.#bound) this.#bounded = undefined;
-    this.#bound = bound;
+    const bound = rangeDeletes.boundAbove(keyBytes, keyStart, keyEnd);
+    const { end } = this.interval;
+    const below = bound === undefined || (end !== undefined && compareBytes(end, bound) < 0) ? end : bound;
+    if (below !== this.#below) this.#bounded = undefined;
+    this.#below = below;
   }
 
   /** The last row of a block is taken of Current only: elsewhere the next block may begin with an older version of it. */
@@ -129,7 +127,7 @@ export class ScanLeg {
   ): void {
     do {
       chosen.clear(rowsMax - into.length);
-      cursor.chooseLone(chosen, asOf, this.#bound, this.#above);
+      cursor.chooseLone(chosen, asOf, this.#below, this.#above);
       into.addChosen(chosen);
       this.step = cursor.step;
     } while (!chosen.hasRoom && into.length < rowsMax && into.bytes < bytesMax);
@@ -138,10 +136,10 @@ export class ScanLeg {
 
   /** Returns where the rows of the block end that may be taken. */
   #endIn(block: Block): number {
-    if (this.#bound === undefined) return block.rows;
+    if (this.#below === undefined) return block.rows;
     if (this.#bounded !== block) {
       this.#bounded = block;
-      this.#boundedEnd = block.lowerBound(this.#bound, Number.POSITIVE_INFINITY);
+      this.#boundedEnd = block.lowerBound(this.#below, Number.POSITIVE_INFINITY);
     }
     return this.#boundedEnd;
   }

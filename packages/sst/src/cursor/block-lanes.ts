@@ -17,33 +17,34 @@ export class BlockLanes {
   /** The first row that is not to be chosen: behind it there may be something of its key. */
   readonly limits: Int32Array;
   readonly #stem: KeyStem;
-  readonly #direction: 1 | -1;
   /** Whether all rows of the block, from the one on where it was entered, have the stem. */
   readonly #haveStem: boolean[] = emptyArray();
 
-  /** Creates lanes without blocks, for numbers by `stem`, that go in a direction: what is behind and before is meant in that. */
-  constructor(inputs: number, stem: KeyStem, direction: 1 | -1) {
-    this.#direction = direction;
+  /** Creates lanes without blocks, for numbers by `stem`. */
+  constructor(inputs: number, stem: KeyStem) {
     this.rows = new Int32Array(inputs);
     this.limits = new Int32Array(inputs);
     this.#stem = stem;
   }
 
-  /** Puts an input where its cursor stands. Rows are wanted up to a `bound`; `hasStem`: its current key is known to have the stem. */
-  enter(input: number, cursor: BlockCursor, hasStem: boolean, bound: Uint8Array | undefined): void {
+  /** Puts an input where its cursor stands. Rows are wanted `below` a key; `hasStem`: its current key is known to have the stem. */
+  enter(input: number, cursor: BlockCursor, hasStem: boolean, below: Uint8Array | undefined): void {
+    const { row, rowEnd } = cursor;
     const block = cursor.block as Block;
     this.blocks[input] = block;
-    this.rows[input] = cursor.row;
+    this.rows[input] = row;
     this.#haveStem[input] = hasStem && block.shared >= this.#stem.length;
-    const isForward = this.#direction === 1;
-    const last = isForward ? cursor.rowEnd - 1 : cursor.rowStart;
-    if (bound === undefined || isBelow(block, last, bound) === isForward) this.limits[input] = last;
-    else this.limits[input] = block.lowerBound(bound, Number.POSITIVE_INFINITY) - (isForward ? 0 : 1);
+    const last = rowEnd - 1;
+    this.limits[input] =
+      below === undefined || isBelow(block, last, below)
+        ? last
+        : Math.min(last, block.lowerBound(below, Number.POSITIVE_INFINITY));
   }
 
   /** Takes an input out of the race. */
   leave(input: number): void {
     this.blocks[input] = undefined;
+    this.limits[input] = -1;
     this.#haveStem[input] = false;
   }
 
@@ -54,7 +55,7 @@ export class BlockLanes {
     const start = block.keyStartAt(row);
     const end = block.keyStartAt(row + 1);
     return this.#haveStem[input] === true || stem.begins(block.keyBytes, start, end)
-      ? this.#direction * stem.numberOf(block.keyBytes, start, end)
+      ? stem.numberOf(block.keyBytes, start, end)
       : Number.POSITIVE_INFINITY;
   }
 
@@ -82,7 +83,7 @@ export class BlockLanes {
       this.compareKey(a, leftRow, right) ||
       b.timestampAt(this.rows[right] as number) - a.timestampAt(leftRow) ||
       left - right;
-    return this.#direction * order < 0;
+    return order < 0;
   }
 }
 

@@ -37,7 +37,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   readonly #tree: Int32Array;
   readonly #stem: KeyStem = new KeyStem();
   #lanes: BlockLanes | undefined;
-  #direction: 1 | -1 = 1;
+  #forward = true;
   /** Whether the last move was blocked, and whether it has to build the tree anew. */
   #waiting = false;
   #rebuild = false;
@@ -96,21 +96,21 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   }
 
   seekFirst(): Step {
-    this.#begin(1);
+    this.#begin(true);
     for (let input = 0; input < this.#cursors.length; input += 1)
       this.#steps[input] = this.#at(input).seekFirst();
     return this.#settle();
   }
 
   seekLast(): Step {
-    this.#begin(-1);
+    this.#begin(false);
     for (let input = 0; input < this.#cursors.length; input += 1)
       this.#steps[input] = this.#at(input).seekLast();
     return this.#settle();
   }
 
   seek(key: Uint8Array, timestamp?: number): Step {
-    this.#begin(1);
+    this.#begin(true);
     for (let input = 0; input < this.#cursors.length; input += 1) {
       this.#steps[input] = this.#at(input).seek(key, timestamp);
     }
@@ -118,14 +118,14 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   }
 
   seekBefore(key: Uint8Array): Step {
-    this.#begin(-1);
+    this.#begin(false);
     for (let input = 0; input < this.#cursors.length; input += 1)
       this.#steps[input] = this.#at(input).seekBefore(key);
     return this.#settle();
   }
 
   next(): Step {
-    invariant(this.#direction === 1, 'a merging cursor moves on only after a forward seek');
+    invariant(this.#forward, 'a merging cursor moves on only after a forward seek');
     if (this.#waiting) return BLOCKED;
     const input = this.#source;
     if (this.#steps[input] !== ROW) return END;
@@ -134,7 +134,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   }
 
   previous(): Step {
-    invariant(this.#direction === -1, 'a merging cursor moves back only after a backward seek');
+    invariant(!this.#forward, 'a merging cursor moves back only after a backward seek');
     if (this.#waiting) return BLOCKED;
     const input = this.#source;
     if (this.#steps[input] !== ROW) return END;
@@ -143,35 +143,35 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   }
 
   /**
-   * Adds rows to `chosen`, from the current one on in the direction of the last seek, and moves on past them: for as long as each is alone of its key,
-   * they lie in the blocks at hand, and there is room. The last row of a block in that direction is not chosen: what follows it is not known.
-   * With `asOf` rows are puts that are visible then and have timestamps `above` one ({@link Block.isPutAt}). With `bound` their keys are below it;
-   * backwards they are not. No row of the current key may have been passed before.
+   * Adds rows to `chosen`, from the current one on, and moves on behind them: for as long as each is alone of its key, they
+   * lie in the blocks at hand, and there is room. The last row of a block is not chosen: what follows it is not known. With
+   * `asOf` rows are puts that are visible then and have timestamps `above` one ({@link Block.isPutAt}), with `below` they have keys below it. No row of the current key may have been
+   * passed before.
    */
   chooseLone(
     this: MergingCursor<BlockCursor>,
     chosen: ChosenRows,
     asOf: number | undefined,
-    bound: Uint8Array | undefined,
+    below: Uint8Array | undefined,
     above = -1,
   ): void {
+    invariant(this.#forward, 'a merging cursor moves on only after a forward seek');
     if (this.#waiting || this.#steps[this.#source] !== ROW) return;
     const numbers = this.#numbers;
     const tree = this.#tree;
     const inputs = this.#cursors.length;
-    const lanes = this.#enterLanes(bound);
+    const lanes = this.#enterLanes(below);
     const { blocks, rows, limits } = lanes;
-    const direction = this.#direction;
     let winner = this.#source;
     let isShared = false;
     while (chosen.hasRoom) {
       const row = rows[winner] as number;
       const number = numbers[winner] as number;
-      if (number === Number.POSITIVE_INFINITY || direction * (row - (limits[winner] as number)) >= 0) break;
+      if (row >= (limits[winner] as number) || number === Number.POSITIVE_INFINITY) break;
       const block = blocks[winner] as Block;
       if (asOf !== undefined && !block.isPutAt(row, asOf, above)) break;
-      rows[winner] = row + direction;
-      numbers[winner] = lanes.numberAt(winner, row + direction);
+      rows[winner] = row + 1;
+      numbers[winner] = lanes.numberAt(winner, row + 1);
       let best = winner;
       for (let node = (inputs + winner) >>> 1; node > 0; node >>>= 1) {
         const keeper = tree[node] as number;
@@ -216,9 +216,8 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     return this.#settle();
   }
 
-  #begin(direction: 1 | -1): void {
-    if (direction !== this.#direction) this.#lanes = undefined;
-    this.#direction = direction;
+  #begin(forward: boolean): void {
+    this.#forward = forward;
     this.#rebuild = true;
   }
 
@@ -309,9 +308,9 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     if (steps[left] !== ROW) return false;
     const a = this.#numbers[left] as number;
     const b = this.#numbers[right] as number;
-    if (a !== b) return a < b;
+    if (a !== b) return this.#forward === a < b;
     const order = this.#compare(left, right, Number.isFinite(a) ? this.#stem.length : 0);
-    return this.#direction * order < 0;
+    return this.#forward === order < 0;
   }
 
   /** Compares the rows of two inputs whose keys have their first `known` bytes in common. */
@@ -330,24 +329,24 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     return b.timestamp - a.timestamp || left - right;
   }
 
-  /** Returns the number of an input's key, negative for backward moves; infinity if it has not the stem. */
+  /** Returns the number of an input's key; infinity in the direction of the moves if it has not the stem. */
   #numberOf(input: number): number {
     const { keyBytes, keyStart, keyEnd, shared = 0 } = this.#at(input);
     const stem = this.#stem;
     // An input that had the stem and shares as much with the row before still has it.
     const hasStem = shared >= stem.length && Number.isFinite(this.#numbers[input]);
-    if (!hasStem && !stem.begins(keyBytes, keyStart, keyEnd)) return Number.POSITIVE_INFINITY;
-    return this.#direction * stem.numberOf(keyBytes, keyStart, keyEnd);
+    if (hasStem || stem.begins(keyBytes, keyStart, keyEnd)) return stem.numberOf(keyBytes, keyStart, keyEnd);
+    return this.#forward ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
   }
 
   /** Returns the blocks that the inputs stand in. */
-  #enterLanes(this: MergingCursor<BlockCursor>, bound: Uint8Array | undefined): BlockLanes {
+  #enterLanes(this: MergingCursor<BlockCursor>, below: Uint8Array | undefined): BlockLanes {
     const numbers = this.#numbers;
-    this.#lanes ??= new BlockLanes(numbers.length, this.#stem, this.#direction);
+    this.#lanes ??= new BlockLanes(numbers.length, this.#stem);
     const lanes = this.#lanes;
     for (let input = 0; input < numbers.length; input += 1) {
       if (this.#steps[input] === ROW) {
-        lanes.enter(input, this.#at(input), Number.isFinite(numbers[input]), bound);
+        lanes.enter(input, this.#at(input), Number.isFinite(numbers[input]), below);
       } else {
         // Behind all that have a row.
         numbers[input] = Number.POSITIVE_INFINITY;

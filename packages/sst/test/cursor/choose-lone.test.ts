@@ -66,66 +66,62 @@ function hasKeyOf(left: Row | undefined, right: Row | undefined): boolean {
 }
 
 describe('choosing rows that are alone of their keys', () => {
-  it.each([false, true])(
-    'gives rows that are next, alone, and wanted, and goes on past them: reverse=%s',
-    async (reverse) => {
-      let chosenRows = 0;
-      let allRows = 0;
-      await fc.assert(
-        fc.asyncProperty(
-          inputsArbitrary,
-          fc.constantFrom(60, 400, 4000),
-          fc.constantFrom(undefined, 500, 1_000_000),
-          fc.array(fc.nat(40), { minLength: 1, maxLength: 6 }),
-          fc.oneof(fc.constant(undefined), fc.nat(30), fc.constant(NEVER - 1)),
-          fc.oneof(fc.constant(undefined), keyArbitrary),
-          fc.oneof(fc.constant(-1), fc.nat(10)),
-          fc.boolean(),
-          async (inputs, blockBytes, chunkBytes, mostRows, asOf, bound, above, isLoaded) => {
-            const expected = inputs
-              .flatMap((rows, input) => rows.map((row) => ({ row, input })))
-              .sort((left, right) => compareRows(left.row, right.row) || left.input - right.input)
-              .map(({ row }) => row);
-            if (reverse) expected.reverse();
-            const texts = expected.map(textOf);
-            const memory = chunkBytes === undefined ? undefined : new WorkMemory(chunkBytes);
-            const cursors = inputs.map((rows) => cursorOf(rows, blockBytes, memory, isLoaded));
-            const cursor = new MergingCursor<SstCursor>(await Promise.all(cursors));
-            const chosen = new ChosenRows();
-            let step = await settled(cursor, reverse ? cursor.seekLast() : cursor.seekFirst());
-            let at = 0;
-            for (let turn = 0; step === ROW; turn += 1) {
-              const most = mostRows[turn % mostRows.length] as number;
-              chosen.clear(most);
-              // A row of which newer versions were passed is not asked for.
-              if (at === 0 || !hasKeyOf(expected[at - 1], expected[at]))
-                cursor.chooseLone(chosen, asOf, bound, above);
-              expect(chosen.length).toBeLessThanOrEqual(most);
-              for (let index = 0; index < chosen.length; index += 1, at += 1) {
-                const row = rowOf(chosen.blocks[index] as Block, chosen.rows[index] as number);
-                expect(textOf(row)).toBe(texts[at]);
-                for (const neighbour of [expected[at - 1], expected[at + 1]])
-                  expect(hasKeyOf(neighbour, row)).toBe(false);
-                expect(bound === undefined || compareBytes(row.key, bound) < 0 !== reverse).toBe(true);
-                if (asOf === undefined) continue;
-                expect(row.kind).toBe(PUT);
-                expect(row.timestamp).toBeGreaterThan(above);
-                expect(row.timestamp <= asOf && (row.endTimestamp as number) > asOf).toBe(true);
-              }
-              chosenRows += chosen.length;
-              // A merge never chooses the last row of a block, so there is a current one.
-              expect(cursor.step).toBe(ROW);
-              expect(textOf(rowAt(cursor))).toBe(texts[at]);
-              at += 1;
-              step = await settled(cursor, reverse ? cursor.previous() : cursor.next());
+  it('gives rows that are next, alone, and wanted, and goes on behind them', async () => {
+    let chosenRows = 0;
+    let allRows = 0;
+    await fc.assert(
+      fc.asyncProperty(
+        inputsArbitrary,
+        fc.constantFrom(60, 400, 4000),
+        fc.constantFrom(undefined, 500, 1_000_000),
+        fc.array(fc.nat(40), { minLength: 1, maxLength: 6 }),
+        fc.oneof(fc.constant(undefined), fc.nat(30), fc.constant(NEVER - 1)),
+        fc.oneof(fc.constant(undefined), keyArbitrary),
+        fc.oneof(fc.constant(-1), fc.nat(10)),
+        fc.boolean(),
+        async (inputs, blockBytes, chunkBytes, mostRows, asOf, below, above, isLoaded) => {
+          const expected = inputs
+            .flatMap((rows, input) => rows.map((row) => ({ row, input })))
+            .sort((left, right) => compareRows(left.row, right.row) || left.input - right.input)
+            .map(({ row }) => row);
+          const texts = expected.map(textOf);
+          const memory = chunkBytes === undefined ? undefined : new WorkMemory(chunkBytes);
+          const cursors = inputs.map((rows) => cursorOf(rows, blockBytes, memory, isLoaded));
+          const cursor = new MergingCursor<SstCursor>(await Promise.all(cursors));
+          const chosen = new ChosenRows();
+          let step = await settled(cursor, cursor.seekFirst());
+          let at = 0;
+          for (let turn = 0; step === ROW; turn += 1) {
+            const most = mostRows[turn % mostRows.length] as number;
+            chosen.clear(most);
+            // A row of which newer versions were passed is not asked for.
+            if (at === 0 || !hasKeyOf(expected[at - 1], expected[at]))
+              cursor.chooseLone(chosen, asOf, below, above);
+            expect(chosen.length).toBeLessThanOrEqual(most);
+            for (let index = 0; index < chosen.length; index += 1, at += 1) {
+              const row = rowOf(chosen.blocks[index] as Block, chosen.rows[index] as number);
+              expect(textOf(row)).toBe(texts[at]);
+              for (const neighbour of [expected[at - 1], expected[at + 1]])
+                expect(hasKeyOf(neighbour, row)).toBe(false);
+              expect(below === undefined || compareBytes(row.key, below) < 0).toBe(true);
+              if (asOf === undefined) continue;
+              expect(row.kind).toBe(PUT);
+              expect(row.timestamp).toBeGreaterThan(above);
+              expect(row.timestamp <= asOf && (row.endTimestamp as number) > asOf).toBe(true);
             }
-            expect(at).toBe(texts.length);
-            allRows += at;
-          },
-        ),
-        { numRuns: 300 },
-      );
-      expect(chosenRows).toBeGreaterThan(allRows / 20);
-    },
-  );
+            chosenRows += chosen.length;
+            // A merge never chooses the last row of a block, so there is a current one.
+            expect(cursor.step).toBe(ROW);
+            expect(textOf(rowAt(cursor))).toBe(texts[at]);
+            at += 1;
+            step = await settled(cursor, cursor.next());
+          }
+          expect(at).toBe(texts.length);
+          allRows += at;
+        },
+      ),
+      { numRuns: 300 },
+    );
+    expect(chosenRows).toBeGreaterThan(allRows / 20);
+  });
 });
