@@ -41,7 +41,7 @@ describe('beside the model', () => {
   const step = fc.record({
     stretches: fc.array(stretch, { minLength: 1, maxLength: 3 }),
     afterMs: fc.nat(3),
-    then: fc.constantFrom(...Array<undefined>(12), 'compact', 'compact', 'split', 'truncate', 'snapshot'),
+    next: fc.constantFrom(...Array<undefined>(12), 'compact', 'compact', 'split', 'truncate', 'snapshot'),
     scans: fc.array(scan, { maxLength: 3 }),
   });
   const configuration = fc.record({
@@ -83,7 +83,7 @@ describe('beside the model', () => {
           families: { default: { ...kind, merge: merges ? 'append' : undefined } },
         });
         const family = {
-          ttlMs: 'ttlMs' in kind ? kind.ttlMs : undefined,
+          ttlMs: 'ttlMs' in kind ? TTL_MS : undefined,
           merge: merges ? append : undefined,
         };
         const model = referenceModel({ families: { default: family }, now: () => now });
@@ -91,7 +91,7 @@ describe('beside the model', () => {
         const told = (rows: readonly ModelRow[]): string[] =>
           rows.map(({ key, value }) => `${text(key)}=${text(value)}`);
         try {
-          for (const [turn, { stretches, afterMs, then, scans }] of all.entries()) {
+          for (const [turn, { stretches, afterMs, next, scans }] of all.entries()) {
             const value = encodeUtf8(`${turn},`);
             const operations = stretches.flatMap(({ type, from, count }): ModelOperation[] => {
               if (type === 'deleteRange') return [{ type, start: keyOf(from), end: keyOf(from + count) }];
@@ -103,10 +103,10 @@ describe('beside the model', () => {
             const { timestamp } = await store.write(operations);
             model.apply(timestamp, operations);
             now += 1000 * afterMs;
-            if (then === 'compact') await store.compact();
-            if (then === 'snapshot') snapshots.push([await store.snapshot(), model.snapshot()]);
-            if (then === 'split') await splitAt(store, keyOf(stretches[0]?.from ?? 0));
-            if (then === 'truncate') {
+            if (next === 'compact') await store.compact();
+            if (next === 'snapshot') snapshots.push([await store.snapshot(), model.snapshot()]);
+            if (next === 'split') await splitAt(store, keyOf(stretches[0]?.from ?? 0));
+            if (next === 'truncate') {
               await store.truncateHistory(timestamp);
               model.truncate(timestamp);
             }
@@ -124,8 +124,8 @@ describe('beside the model', () => {
                 told(model.scan('default', range, asOf)),
               );
               getsLeft = -1;
-              for (const [snapshot, then] of snapshots.slice(-1))
-                expect(await rowsOf(snapshot.scan(range))).toEqual(told(then.scan('default', range)));
+              for (const [snapshot, state] of snapshots.slice(-1))
+                expect(await rowsOf(snapshot.scan(range))).toEqual(told(state.scan('default', range)));
             }
           }
         } finally {

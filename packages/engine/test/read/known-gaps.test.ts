@@ -50,3 +50,11 @@ it('bounds are copies', () => {
   interval.end?.fill(9);
   expect(gaps.find(familyOf(0), at(1), keyOf(3))).toMatchObject(between(2, 4));
 });
+
+it('a gap is of no use to a read of an earlier time, nor to one for which less has expired', () => {
+  const gaps = new KnownGaps(1e6, 0);
+  gaps.note(familyOf(0), new ReadTime(5, 8, true), between(2, 4));
+  const floorAt = (asOf: number, expiryAt: number) =>
+    gaps.find(familyOf(0), new ReadTime(asOf, expiryAt, true), keyOf(3))?.floor;
+  expect([floorAt(4, 9), floorAt(6, 7), floorAt(5, 8)]).toEqual([undefined, undefined, 5]);
+});
