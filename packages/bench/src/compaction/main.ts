@@ -30,7 +30,7 @@ await runBench({
           'the same from files into files, and nothing else that a merge does: with all in memory, and in a worker between files, as a ' +
           'merge runs. Kernels and merges take turns, each in a process of its own; a share is the median of the rounds.',
         'A merge is to reach 60 % of the bare kernel. It runs in WebAssembly, and kernels in JavaScript, which is why it can pass them: ' +
-          '[what bounds it](compaction-limit.md).',
+          '[what bounds it](limits/compaction.md).',
       ],
       sections: [
         { title: 'Four runs, no codec', figures: plain },
