@@ -125,6 +125,16 @@ describe('a cache on disk', () => {
     await reader.close();
   });
 
+  it('counts a page that a point read lacks as missed once', async () => {
+    const scene = await newScene('compacted');
+    const store = await scene.open({ cacheBytes: 0 });
+    for (let row = 0; row < ROWS; row += 100) await store.get(keyOf(row));
+    const { misses, fetches } = (await store.stats()).diskCache ?? {};
+    expect(fetches).toBeGreaterThan(8);
+    expect(misses).toBe(fetches);
+    await store.close();
+  });
+
   it('is read by merges, and takes in nothing that they alone read', async () => {
     const scene = await newScene('committed');
     const cold = await scene.open();

@@ -57,6 +57,12 @@ export interface DiskCacheStats {
   readonly fileBytes: number;
 }
 
+/** Options of {@link DiskCache.get}. */
+export interface GetOptions {
+  /** The caller goes on to {@link DiskCache.read} unless all is cached: then the pages count as hits and misses there, and not here as well. */
+  readonly willRead?: boolean | undefined;
+}
+
 /** Options of {@link DiskCache.warm}. */
 export interface WarmOptions {
   /** The first byte to warm; 0 by default. */
@@ -76,7 +82,12 @@ export interface WarmOptions {
  */
 export interface DiskCache {
   /** Returns a copy of `[offset, offset + length)` that the caller owns, or `undefined` if not all of it is cached. */
-  get(object: CachedObject, offset: number, length: number): Promise<Uint8Array | undefined>;
+  get(
+    object: CachedObject,
+    offset: number,
+    length: number,
+    options?: GetOptions,
+  ): Promise<Uint8Array | undefined>;
   /**
    * Returns what {@link DiskCache.get} does, fetching the pages that are missing and writing them to the cache in the
    * background. Concurrent reads share fetches; those that are next to each other become one.
@@ -153,11 +164,14 @@ function diskCache({
     const [start, end] = cut(key, offset, length);
     const queued = writer.find(key);
     // Not `slice`: on a Buffer, which a fetch may return, that is a view.
-    const found =
-      queued === undefined ? await store.read(key, start, end) : copyBytes(queued.subarray(start, end));
-    if (found === undefined) misses += 1;
-    else hits += 1;
-    return found;
+    return queued === undefined ? await store.read(key, start, end) : copyBytes(queued.subarray(start, end));
+  };
+
+  const count = (parts: readonly (Uint8Array | undefined)[]): void => {
+    for (const part of parts) {
+      if (part === undefined) misses += 1;
+      else hits += 1;
+    }
   };
 
   const close = async (): Promise<void> => {
@@ -166,14 +180,17 @@ function diskCache({
   };
 
   return {
-    async get(object, offset, length) {
+    async get(object, offset, length, options) {
       const keys = keysOf(object, offset, length);
       const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length)));
-      return parts.every((part) => part !== undefined) ? joined(parts) : undefined;
+      const isWhole = parts.every((part) => part !== undefined);
+      if (isWhole || options?.willRead !== true) count(parts);
+      return isWhole ? joined(parts) : undefined;
     },
     async read(object, offset, length, fetch) {
       const keys = keysOf(object, offset, length);
       const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length)));
+      count(parts);
       const missing = keys.filter(
         (key, index) => parts[index] === undefined && writer.find(key) === undefined,
       );

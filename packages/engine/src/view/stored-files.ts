@@ -110,7 +110,7 @@ export class StoredFiles {
     const { disk, objects } = this.#context;
     if (file.content !== undefined || this.#leaving.has(file.id)) return undefined;
     // One that takes nothing in would lack most, and requests for what it lacks would not be joined any more.
-    if (disk?.stats().state === 'on') return disk.get(this.#cached(file), offset, length);
+    if (disk?.stats().state === 'on') return disk.get(this.#cached(file), offset, length, { willRead: true });
     return objects.isLocal === true ? this.#get(file.id, offset, length) : undefined;
   }
 
