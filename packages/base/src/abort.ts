@@ -30,3 +30,47 @@ export function sendOptions(signal: AbortSignal | undefined): { readonly abortSi
 export function throwIfAborted(signal?: AbortSignal): void {
   if (signal?.aborted) throw abortedError(signal);
 }
+
+/**
+ * Returns what `work` comes to. If `signal` aborts before, and the caller may still be told so, rejects at once: the work goes on, and nobody
+ * hears of it.
+ *
+ * @throws {ClorthoError} `CLORTHO_ABORTED`.
+ */
+export function abortable<T>(
+  work: Promise<T>,
+  signal: AbortSignal | undefined,
+  mayAbort: () => boolean = () => true,
+): Promise<T> {
+  if (signal === undefined) return work;
+  return new Promise((resolve, reject) => {
+    const onAbort = (): void => {
+      if (mayAbort()) reject(abortedError(signal));
+    };
+    if (signal.aborted) onAbort();
+    shared(signal).addEventListener('abort', onAbort, { once: true });
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort));
+  });
+}
+
+/** Calls `work` with a signal that aborts with either of the two. Nothing is left behind on them, as `AbortSignal.any` does on one that lives long. */
+export async function withEither<T>(
+  first: AbortSignal,
+  second: AbortSignal | undefined,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  if (second === undefined) return work(first);
+  const either = new AbortController();
+  const onFirst = (): void => either.abort(first.reason);
+  const onSecond = (): void => either.abort(second.reason);
+  if (first.aborted) onFirst();
+  if (second.aborted) onSecond();
+  shared(first).addEventListener('abort', onFirst, { once: true });
+  shared(second).addEventListener('abort', onSecond, { once: true });
+  try {
+    return await work(either.signal);
+  } finally {
+    first.removeEventListener('abort', onFirst);
+    second.removeEventListener('abort', onSecond);
+  }
+}

@@ -1,5 +1,5 @@
 /** The public names of `@clortho/base`. */
-export { abortedError, sendOptions, shared, throwIfAborted } from './abort.ts';
+export { abortable, abortedError, sendOptions, shared, throwIfAborted, withEither } from './abort.ts';
 export { type Budget, budget } from './budget.ts';
 export {
   compareBytes,
@@ -23,6 +23,7 @@ export type { Cursor } from './cursor.ts';
 export { arrayOf, emptyArray } from './empty-array.ts';
 export { ClorthoError, type ErrorCode, isClorthoError } from './errors.ts';
 export { fetched } from './fetched.ts';
+export { Flight } from './flight.ts';
 export { freeMemory } from './free-memory.ts';
 export { type Hash64, hash32, hashBytes, hashWords } from './hash.ts';
 export { ID_LENGTH, ID_MIN, type IdSource, idAtTime, idSource, isId, timeOfId } from './ids.ts';

@@ -18,7 +18,7 @@
  * - At most one load per key is in flight that may still be kept.
  * - A value whose key was deleted during its load reaches its callers and not the cache.
  */
-import { ClorthoError } from '@clortho/base';
+import { abortedError, ClorthoError, Flight } from '@clortho/base';
 import { Doorkeeper } from './doorkeeper.ts';
 import { s3Fifo } from './s3-fifo.ts';
 
@@ -34,6 +34,9 @@ export interface BlockCacheOptions<V> {
   /** The most evicted keys that are remembered; by default as many as there are cached values. */
   readonly ghostEntriesMax?: number | undefined;
 }
+
+/** Makes a value. `signal` aborts when nobody waits for it any more; there is none where somebody will in any case. */
+export type Loader<V> = (signal: AbortSignal | undefined) => Promise<V>;
 
 /** Counters since the creation of the cache, and its present size. */
 export interface BlockCacheStats {
@@ -57,8 +60,11 @@ export interface BlockCacheStats {
 
 /** A cache from integer keys to values that are never `undefined`; see {@link blockCache}. */
 export interface BlockCache<V> {
-  /** Returns the cached value itself (not a copy), or `undefined`. Allocates nothing. */
-  get(key: number): V | undefined;
+  /**
+   * Returns the cached value itself (not a copy), or `undefined`. Allocates nothing. A caller that `willAskAgain` before it loads anything
+   * has its miss counted then, and not here as well.
+   */
+  get(key: number, willAskAgain?: boolean): V | undefined;
   /** Tells whether a value is cached; counts neither as a use of it nor as a lookup. */
   has(key: number): boolean;
   /**
@@ -68,12 +74,13 @@ export interface BlockCache<V> {
   admits(key: number, weight: number): boolean;
   /**
    * Returns the cached value, or calls `load` and caches what it returns. Concurrent calls for a key share
-   * one load; a failed load is not remembered, so the next call tries again.
+   * one load; a failed load is not remembered, so the next call tries again. The signal that `load` gets aborts once those of
+   * all who wait for it have.
    *
-   * @throws whatever `load` throws, in every call that shares it; `CLORTHO_INVALID` if the key is not a safe
+   * @throws whatever `load` throws, in every call that shares it; `CLORTHO_ABORTED`; `CLORTHO_INVALID` if the key is not a safe
    *   integer or the value's weight not a positive one.
    */
-  load(key: number, load: () => Promise<V>): Promise<V>;
+  load(key: number, load: Loader<V>, signal?: AbortSignal): Promise<V>;
   /**
    * Caches `value`, unless it weighs more than what pins leave of the budget. A load of this key that is in flight will
    * not replace it.
@@ -115,24 +122,26 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
   requireLimit('bytesMax', bytesMax);
   if (ghostEntriesMax !== undefined) requireLimit('ghostEntriesMax', ghostEntriesMax);
   const resident = s3Fifo<V>(bytesMax, ghostEntriesMax);
-  const flights = new Map<number, Promise<V>>();
+  const flights = new Map<number, Flight<V>>();
   const doorkeeper = new Doorkeeper();
   let hits = 0;
   let misses = 0;
   let loads = 0;
 
-  const startLoad = (key: number, load: () => Promise<V>): Promise<V> => {
-    // Whoever removes the flight from the map (delete, set, clear) disowns it.
+  const startLoad = (key: number, load: Loader<V>, mayLeave: boolean): Flight<V> => {
+    // Whoever removes the flight from the map (delete, set, clear, a load in its place) disowns it.
     const land = (): boolean => flights.get(key) === flight && flights.delete(key);
-    const flight: Promise<V> = call(load).then(
-      (value) => {
-        if (land()) resident.set(key, value, weigh(value));
-        return value;
-      },
-      (error: unknown) => {
-        land();
-        throw error;
-      },
+    const flight: Flight<V> = new Flight(mayLeave, (signal) =>
+      call(load, signal).then(
+        (value) => {
+          if (land()) resident.set(key, value, weigh(value));
+          return value;
+        },
+        (error: unknown) => {
+          land();
+          throw error;
+        },
+      ),
     );
     flights.set(key, flight);
     loads += 1;
@@ -140,10 +149,10 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
   };
 
   return {
-    get(key) {
+    get(key, willAskAgain) {
       const value = resident.get(key);
-      if (value === undefined) misses += 1;
-      else hits += 1;
+      if (value !== undefined) hits += 1;
+      else if (willAskAgain !== true) misses += 1;
       return value;
     },
     has: (key) => resident.has(key),
@@ -152,11 +161,17 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       if (bytes + 2 * weight <= bytesMax || resident.has(key) || flights.has(key)) return true;
       return doorkeeper.knocks(key, entries * DOOR_SHARE);
     },
-    load(key, load) {
+    load(key, load, signal) {
+      if (signal?.aborted === true) return Promise.reject(abortedError(signal));
       const value = resident.get(key);
-      if (value === undefined) return flights.get(key) ?? startLoad(key, load);
-      hits += 1;
-      return Promise.resolve(value);
+      if (value !== undefined) {
+        hits += 1;
+        return Promise.resolve(value);
+      }
+      const flight = flights.get(key);
+      return (flight?.isAbandoned === false ? flight : startLoad(key, load, signal !== undefined)).join(
+        signal,
+      );
     },
     set(key, value) {
       resident.set(key, value, weigh(value));
@@ -184,8 +199,8 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
 }
 
 // An async function turns a loader that throws at once into a rejected promise.
-async function call<V>(load: () => Promise<V>): Promise<V> {
-  return await load();
+async function call<V>(load: Loader<V>, signal: AbortSignal | undefined): Promise<V> {
+  return await load(signal);
 }
 
 function requireLimit(name: string, value: number): void {

@@ -1,5 +1,11 @@
 /** The public names of `@clortho/block-cache`. */
-export { type BlockCache, type BlockCacheOptions, type BlockCacheStats, blockCache } from './block-cache.ts';
+export {
+  type BlockCache,
+  type BlockCacheOptions,
+  type BlockCacheStats,
+  blockCache,
+  type Loader,
+} from './block-cache.ts';
 export type { DiskCacheEvent } from './disk/disk-access.ts';
 export {
   type DiskCache,

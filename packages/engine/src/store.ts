@@ -11,18 +11,20 @@
  * - Every call checks its input before it does anything, and throws `CLORTHO_CLOSED` once the store is closed.
  */
 import {
+  abortable,
   type Clock,
   ClorthoError,
   EMPTY_BYTES,
   isClorthoError,
   type KeyInterval,
   throwIfAborted,
+  withEither,
 } from '@clortho/base';
 import type { DiskCache } from '@clortho/block-cache';
 import { type ManifestContext, type ShardState, settledTimestamp } from '@clortho/manifest';
 import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
-import { abortable, abortableUntilSent } from './abortable.ts';
+import { abortableUntilSent } from './abortable-until-sent.ts';
 import type {
   Bytes,
   CallOptions,
@@ -192,7 +194,7 @@ export class Store {
         replace: async (lost) => {
           const view = await keeper.refresh();
           if (!isLive(view, lost.file)) return view;
-          this.#files.tellLost(lost.file, lost);
+          this.#tables.tellLost(lost);
           throw lost;
         },
       },
@@ -346,7 +348,11 @@ export class Store {
     const family = this.#parts.catalog.byName(options.family);
     const { source, clock } = this.#readerContext;
     const context = { source, clock, tables: this.#tables, files: this.#files };
-    return warmRange(context, family, keyIntervalOf(ownedRange(options)), options);
+    const interval = keyIntervalOf(ownedRange(options));
+    const { onProgress } = options;
+    return this.#untilClosed(options.signal, (signal) =>
+      abortable(warmRange(context, family, interval, { signal, onProgress }), signal),
+    );
   }
 
   /** Yields the versions of a key, newest first, merges resolved. */
@@ -436,8 +442,10 @@ export class Store {
   async compact(options: CallOptions = {}): Promise<CompactResult> {
     this.#checkWritable();
     checkNames(options, 'call');
-    await abortable(this.#parts.keeper.refresh(), options.signal);
-    return this.#compactor.compactAll(options.signal);
+    return this.#untilClosed(options.signal, async (signal) => {
+      await abortable(this.#parts.keeper.refresh(), signal);
+      return this.#compactor.compactAll(signal);
+    });
   }
 
   /**
@@ -506,7 +514,8 @@ export class Store {
     const { manifest, keeper, catalog, record } = this.#parts;
     // What is verified is the object store, not what this process keeps of it.
     const tables = this.#tablesOver(new StoredFiles({ objects: manifest.objects, store: record.id }));
-    return verifyStore({ manifest, keeper, catalog, tables, store: record.id }, options);
+    const context = { manifest, keeper, catalog, tables, store: record.id };
+    return this.#untilClosed(options.signal, (signal) => verifyStore(context, { ...options, signal }));
   }
 
   /**
@@ -551,6 +560,20 @@ export class Store {
     } finally {
       await this.#files.close(this.#clock);
       await backends.close();
+    }
+  }
+
+  /** Runs a long call with a signal that closing the store aborts as well; then it fails with `CLORTHO_CLOSED`. */
+  async #untilClosed<T>(
+    signal: AbortSignal | undefined,
+    work: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T> {
+    throwIfAborted(signal);
+    try {
+      return await withEither(this.#stop.signal, signal, work);
+    } catch (error) {
+      if (isClorthoError(error, 'CLORTHO_ABORTED') && signal?.aborted !== true) this.#check();
+      throw error;
     }
   }
 

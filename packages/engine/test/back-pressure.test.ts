@@ -1,8 +1,7 @@
 /** Writes while compaction has fallen behind: delayed, stopped, refused, let through. */
-import { ClorthoError, systemClock } from '@clortho/base';
+import { abortable, ClorthoError, systemClock } from '@clortho/base';
 import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { abortable } from '../src/abortable.ts';
 import { open, type Store, type Tuning } from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
 import { hookedObjects, newBackends, newGate } from './support/backends.ts';

@@ -5,7 +5,7 @@
  * - What is not authentic is never answered.
  * - Failures of the network are counted, never thrown: the protocol lives with loss.
  */
-import { isClorthoError } from '@clortho/base';
+import { isClorthoError, withEither } from '@clortho/base';
 import type { Origin, Sender, StreamProgress } from './core/core-host.ts';
 import type { Transport } from './transport/transport.ts';
 import { type Message, PING } from './wire/message.ts';
@@ -69,17 +69,14 @@ export class Endpoint {
     let answers = 0;
     const closing = this.#closing.signal;
     const packet = this.#seal(message, true);
-    await this.#options.transport.ask(
-      address,
-      packet,
-      (answer) => {
-        const opened = this.opener.open(answer, address, true);
-        if (opened === undefined || closing.aborted) return;
-        answers += 1;
-        this.#options.handle(opened.message, opened.sender, address);
-      },
-      signal === undefined ? closing : AbortSignal.any([closing, signal]),
-      onConnected,
+    const onAnswer = (answer: Uint8Array): void => {
+      const opened = this.opener.open(answer, address, true);
+      if (opened === undefined || closing.aborted) return;
+      answers += 1;
+      this.#options.handle(opened.message, opened.sender, address);
+    };
+    await withEither(closing, signal, (either) =>
+      this.#options.transport.ask(address, packet, onAnswer, either, onConnected),
     );
     return answers;
   }

@@ -17,6 +17,7 @@ import {
   randomBelow,
   shared,
   throwIfAborted,
+  withEither,
 } from '@clortho/base';
 import type { CoreEvent } from './core/core-host.ts';
 import type { Counters } from './core/counters.ts';
@@ -305,9 +306,8 @@ export class Gossip {
     const over = new AbortController();
     const done = new AbortController();
     const limit = this.#pause(joinTimeoutMs, done.signal).then(() => over.abort());
-    const asking = signal === undefined ? over.signal : AbortSignal.any([over.signal, signal]);
     try {
-      await this.#joinUntil(asking);
+      await withEither(over.signal, signal, (asking) => this.#joinUntil(asking));
     } catch (error) {
       throwIfAborted(signal);
       if (!over.signal.aborted || !isClorthoError(error, 'CLORTHO_ABORTED')) throw error;

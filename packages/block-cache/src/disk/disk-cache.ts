@@ -69,7 +69,7 @@ export interface WarmOptions {
   readonly offset?: number | undefined;
   /** How many bytes; to the end by default. */
   readonly length?: number | undefined;
-  /** Stops between two fetches, with `CLORTHO_ABORTED`. */
+  /** Stops it, with `CLORTHO_ABORTED`. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -93,10 +93,17 @@ export interface DiskCache {
    * background. Concurrent reads share fetches; those that are next to each other become one.
    *
    * `fetch` is asked for ranges of whole pages, within the object, or for just the range while the cache takes none in.
+   * `signal` ends the wait for fetches, and those that nobody else waits for.
    *
-   * @throws whatever `fetch` throws, to every caller that shares it; `CLORTHO_CORRUPT` if it returns another length.
+   * @throws whatever `fetch` throws, to every caller that shares it; `CLORTHO_ABORTED`; `CLORTHO_CORRUPT` if it returns another length.
    */
-  read(object: CachedObject, offset: number, length: number, fetch: FetchRange): Promise<Uint8Array>;
+  read(
+    object: CachedObject,
+    offset: number,
+    length: number,
+    fetch: FetchRange,
+    signal?: AbortSignal,
+  ): Promise<Uint8Array>;
   /**
    * Caches the pages that lie wholly within `bytes`, which begin at `offset` of the object and must not change until the
    * call resolves, to the number of bytes that are cached. What exceeds the queue is not.
@@ -187,17 +194,18 @@ function diskCache({
       if (isWhole || options?.willRead !== true) count(parts);
       return isWhole ? joined(parts) : undefined;
     },
-    async read(object, offset, length, fetch) {
+    async read(object, offset, length, fetch, signal) {
       const keys = keysOf(object, offset, length);
       const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length)));
       count(parts);
       const missing = keys.filter(
         (key, index) => parts[index] === undefined && writer.find(key) === undefined,
       );
-      if (missing.length > 0 && !access.canWrite()) return fetchExactly(object.name, fetch, offset, length);
-      const flights = loader.load(missing, fetch, (key) =>
-        onlyKnown ? cut(key, offset, length) : undefined,
-      );
+      if (missing.length > 0 && !access.canWrite())
+        return fetchExactly(object.name, fetch, offset, length, signal);
+      const missedOf = (key: PageKey): PageRange | undefined =>
+        onlyKnown ? cut(key, offset, length) : undefined;
+      const flights = loader.load(missing, fetch, missedOf, signal);
       const whole = keys.map(async (key, index) => {
         const payload = writer.find(key) ?? flights[missing.indexOf(key)]?.payload;
         return (
@@ -224,7 +232,7 @@ function diskCache({
         const missing: PageKey[] = [];
         for (const key of keys.slice(first, first + warmPages))
           if (writer.find(key) === undefined && (await store.hasRoomFor(key))) missing.push(key);
-        const flights = loader.load(missing, fetch, () => 'nothing');
+        const flights = loader.load(missing, fetch, () => 'nothing', signal);
         kept += await keptBytes(missing, async (_, index) => {
           await flights[index]?.payload;
           return flights[index]?.isKept ?? false;

@@ -10,15 +10,15 @@
  * - Of every page at most one fetch is in flight that may still be kept.
  * - A page is kept only if the fetch returned as many bytes as were asked for.
  */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, Flight, throwIfAborted } from '@clortho/base';
 import type { Missed, PageKey } from './page-key.ts';
 import type { PageWriter } from './page-writer.ts';
 
 /**
  * Returns `[offset, offset + length)` of an object from where it is stored. What it throws reaches every caller that
- * waits for it; the bytes must not change afterwards.
+ * waits for it; the bytes must not change afterwards. `signal` aborts when nobody waits for them any more.
  */
-export type FetchRange = (offset: number, length: number) => Promise<Uint8Array>;
+export type FetchRange = (offset: number, length: number, signal?: AbortSignal) => Promise<Uint8Array>;
 
 /** A page that is being fetched: its bytes, and whether they were kept on disk, which takes longer. */
 export interface PageFlight {
@@ -33,15 +33,24 @@ export interface PageLoader {
   readonly bytesFetched: number;
   /**
    * Returns the flight of every page, joining those that are under way. The pages follow each other or leave gaps. `missedOf`
-   * returns the range that was asked for of each, as the store wants it.
+   * returns the range that was asked for of each, as the store wants it. `signal` ends the wait, and fetches that nobody else waits for.
    */
   load(
     keys: readonly PageKey[],
     fetch: FetchRange,
     missedOf: (key: PageKey) => Missed | undefined,
+    signal: AbortSignal | undefined,
   ): PageFlight[];
   /** Keeps no page of the object that is in flight. */
   forget(name: string): void;
+}
+
+/** Where a page will lie in what is being fetched. */
+interface Awaited {
+  readonly name: string;
+  readonly fetching: Flight<Uint8Array>;
+  readonly start: number;
+  readonly isKept: Promise<boolean>;
 }
 
 /** Fetches are begun for at most so many bytes each, several at once if need be. */
@@ -49,35 +58,44 @@ const FETCH_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Returns a loader that offers what it fetched to `writer`. */
 export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
-  const flights = new Map<string, PageFlight & { readonly name: string }>();
+  const flights = new Map<string, Awaited>();
   const pagesMax = Math.max(1, Math.floor(FETCH_BYTES_MAX / pageBytes));
   let fetches = 0;
   let bytesFetched = 0;
 
-  const fetchGroup = async (group: readonly PageKey[], fetch: FetchRange): Promise<Uint8Array> => {
+  const fetchGroup = async (
+    group: readonly PageKey[],
+    fetch: FetchRange,
+    signal: AbortSignal | undefined,
+  ): Promise<Uint8Array> => {
     const first = group[0] as PageKey;
     const offset = first.page * pageBytes;
     const length = group.reduce((sum, key) => sum + key.length, 0);
     fetches += 1;
-    const bytes = await fetchExactly(first.object.name, fetch, offset, length);
+    const bytes = await fetchExactly(first.object.name, fetch, offset, length, signal);
     bytesFetched += length;
     return bytes;
   };
 
-  const begin = (key: PageKey, payload: Promise<Uint8Array>, missed: Missed | undefined): PageFlight => {
-    // Whoever removes the flight from the map disowns it.
+  const begin = (
+    key: PageKey,
+    fetching: Flight<Uint8Array>,
+    start: number,
+    missed: Missed | undefined,
+  ): void => {
+    // Whoever removes the flight from the map, or puts another in its place, disowns it.
     const land = (): boolean => flights.get(key.id) === flight && flights.delete(key.id);
-    const isKept = payload.then(
-      async (bytes) => land() && writer.offer(key, bytes, missed),
+    const isKept = fetching.outcome.then(
+      async (all) => land() && writer.offer(key, all.subarray(start, start + key.length), missed),
       () => {
         land();
         return false; // The caller has the error from the payload.
       },
     );
-    const flight = { name: key.object.name, payload, isKept };
+    const flight = { name: key.object.name, fetching, start, isKept };
     flights.set(key.id, flight);
-    return flight;
   };
+  const isUnderWay = (key: PageKey): boolean => flights.get(key.id)?.fetching.isAbandoned === false;
 
   return {
     get fetches() {
@@ -86,21 +104,23 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
     get bytesFetched() {
       return bytesFetched;
     },
-    load(keys, fetch, missedOf) {
-      for (const group of gapsIn(keys, (key) => flights.has(key.id), pagesMax)) {
-        const bytes = fetchGroup(group, fetch);
+    load(keys, fetch, missedOf, signal) {
+      throwIfAborted(signal);
+      for (const group of gapsIn(keys, isUnderWay, pagesMax)) {
+        const fetching = new Flight(signal !== undefined, (wanted) => fetchGroup(group, fetch, wanted));
         let start = 0;
         for (const key of group) {
-          const from = start;
+          begin(key, fetching, start, missedOf(key));
           start += key.length;
-          begin(
-            key,
-            bytes.then((all) => all.subarray(from, from + key.length)),
-            missedOf(key),
-          );
         }
       }
-      return keys.map((key) => flights.get(key.id) as PageFlight);
+      return keys.map((key) => {
+        const { fetching, start, isKept } = flights.get(key.id) as Awaited;
+        return {
+          payload: fetching.join(signal).then((all) => all.subarray(start, start + key.length)),
+          isKept,
+        };
+      });
     },
     forget(name) {
       for (const [id, flight] of flights) if (flight.name === name) flights.delete(id);
@@ -118,8 +138,9 @@ export async function fetchExactly(
   fetch: FetchRange,
   offset: number,
   length: number,
+  signal: AbortSignal | undefined,
 ): Promise<Uint8Array> {
-  const bytes = await fetch(offset, length);
+  const bytes = await fetch(offset, length, signal);
   if (bytes.length === length) return bytes;
   const facts = `object=${name} offset=${offset} wanted=${length} got=${bytes.length}`;
   throw new ClorthoError('CLORTHO_CORRUPT', `an object came back with another length: ${facts}`);

@@ -20,6 +20,7 @@
  * - Every accepted batch is settled: by its commit, or when it is abandoned, after which none is sent any more.
  */
 import {
+  abortable,
   type Budget,
   budget,
   type Clock,
@@ -43,7 +44,6 @@ import {
   stampEdit,
   swapHeads,
 } from '@clortho/manifest';
-import { abortable } from '../abortable.ts';
 import type { CommitToken, WriteResult } from '../api.ts';
 import type { ParsedBatch } from '../input/batch.ts';
 import type { Metrics } from '../metrics/metrics.ts';

@@ -154,8 +154,9 @@ export async function runMerge(
     if (isClorthoError(error, 'CLORTHO_CORRUPT')) context.tables.distrust(inputsOf(plan));
     if (!(error instanceof VanishedFile)) throw error;
     await context.keeper.refresh();
-    if (isLiveIn(context, shard, error.file)) throw error;
-    return undefined;
+    if (!isLiveIn(context, shard, error.file)) return undefined;
+    context.tables.tellLost(error);
+    throw error;
   } finally {
     stopRenewing();
     // All of them if the job was not committed; otherwise those that were written again.

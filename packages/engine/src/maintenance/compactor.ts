@@ -12,7 +12,15 @@
  * - A place is passed over only if nothing was due there, and nothing has changed since that its strategy judges by.
  */
 import { availableParallelism } from 'node:os';
-import { type Clock, isClorthoError, Rounds, shared, throwIfAborted } from '@clortho/base';
+import {
+  abortable,
+  type Clock,
+  isClorthoError,
+  Rounds,
+  shared,
+  throwIfAborted,
+  withEither,
+} from '@clortho/base';
 import {
   compactionPool,
   executeMerge,
@@ -30,7 +38,6 @@ import {
   NO_FILES,
   type ShardState,
 } from '@clortho/manifest';
-import { abortable } from '../abortable.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Family } from '../catalog/family.ts';
 import { BYTES, RUNS } from '../commit/back-pressure.ts';
@@ -220,7 +227,9 @@ export class Compactor {
   async compactAll(signal?: AbortSignal): Promise<CompactResult> {
     const before = this.#counts;
     const earlier = this.#manual;
-    const turn = earlier.then(() => this.#compactPlaces(signal));
+    const turn = earlier.then(() =>
+      withEither(this.#stop.signal, signal, (until) => this.#compactPlaces(until)),
+    );
     this.#manual = turn.catch(() => undefined);
     await abortable(earlier, signal);
     await turn;
@@ -243,16 +252,15 @@ export class Compactor {
     await Promise.all([...this.#jobs].map(({ ended }) => ended));
   }
 
-  async #compactPlaces(signal: AbortSignal | undefined): Promise<void> {
+  async #compactPlaces(signal: AbortSignal): Promise<void> {
     throwIfAborted(signal);
-    const until = signal === undefined ? this.#stop.signal : AbortSignal.any([signal, this.#stop.signal]);
     const seen = new Set<string>();
     const isNew = ({ shard, family }: Place): boolean => !seen.has(`${shard} ${family.record.number}`);
     // Shards that are split meanwhile leave others behind.
     for (let places = this.#places(); places.length > 0; places = this.#places().filter(isNew)) {
       for (const place of places) {
         seen.add(`${place.shard} ${place.family.record.number}`);
-        await this.#compactPlace(place, until);
+        await this.#compactPlace(place, signal);
       }
     }
   }

@@ -1,5 +1,6 @@
 /** Opening a store: backends, record, families, first view, background work. */
 import {
+  abortable,
   ClorthoError,
   equalBytes,
   idSource,
@@ -11,7 +12,6 @@ import {
 } from '@clortho/base';
 import { decodeShardMap, type ManifestContext, SHARD_MAP_KEY, type ShardMap } from '@clortho/manifest';
 import type { Register } from '@clortho/registers';
-import { abortable } from '../abortable.ts';
 import { Catalog } from '../catalog/catalog.ts';
 import { decodeStoreRecord, STORE_KEY, type StoreRecord } from '../catalog/record.ts';
 import { Metrics } from '../metrics/metrics.ts';

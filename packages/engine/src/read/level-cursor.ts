@@ -4,7 +4,7 @@
  * Invariants:
  * - At most one file is under the cursor; a file is opened only when a move comes to it.
  */
-import { compareBytes } from '@clortho/base';
+import { abortable, compareBytes } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import {
   BLOCKED,
@@ -17,7 +17,6 @@ import {
   type SstCursor,
   type Step,
 } from '@clortho/sst';
-import { abortable } from '../abortable.ts';
 import type { Tables } from '../view/tables.ts';
 import { cursorWithin, isBelowUpper } from './file-bounds.ts';
 
@@ -50,6 +49,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   /** The move to make in the file at `#index` once it is open. */
   #entering: Move = first;
   #forward = true;
+  #readAheadBytesMax = Number.POSITIVE_INFINITY;
 
   /** `files` are in key order and disjoint. `counts` grows as files are left. */
   constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, mayMatch?: MayMatch) {
@@ -114,10 +114,18 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   }
 
   async load(signal?: AbortSignal): Promise<Step> {
-    if (this.#cursor !== undefined) return this.#arrive(await this.#cursor.load(signal));
+    if (this.#cursor !== undefined) {
+      this.#cursor.limitReadAhead(this.#readAheadBytesMax);
+      return this.#arrive(await this.#cursor.load(signal));
+    }
     const file = this.#files[this.#index] as FileEntry;
     this.#cursor = cursorWithin(await abortable(this.#tables.open(file), signal), file, this.#mayMatch);
     return this.#arrive(this.#entering(this.#cursor));
+  }
+
+  /** As {@link SstCursor.limitReadAhead}, in every file. */
+  limitReadAhead(bytes: number): void {
+    this.#readAheadBytesMax = bytes;
   }
 
   /** Lets go of the file under the cursor. */

@@ -10,11 +10,10 @@
  * - A read at or above every commit of the shard never looks at History.
  * - A file is opened only if its key range, its times and then its filter allow the key.
  */
-import { EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
+import { abortable, EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
-import { abortable } from '../abortable.ts';
 import type { Family } from '../catalog/family.ts';
 import type { Tables } from '../view/tables.ts';
 import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';

@@ -10,6 +10,7 @@
  * - At most one chunk is gathered, and one load under way, at a time.
  */
 import {
+  abortable,
   type Clock,
   intersectIntervals,
   isClorthoError,
@@ -17,12 +18,11 @@ import {
   type KeyInterval,
   keyInterval,
   keySuccessor,
-  shared,
   throwIfAborted,
+  withEither,
 } from '@clortho/base';
 import { NO_FILES, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { BLOCKED, END } from '@clortho/sst';
-import { abortable } from '../abortable.ts';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { finishesWithin } from '../finishes-within.ts';
@@ -53,7 +53,7 @@ const CHUNK_ROWS = 1024;
 const RESTARTS_MAX = 8;
 /** How long a scan that is left waits for what is being loaded for it. */
 const LEAVE_MS = 100;
-/** Why its loads end then. Without a reason an error would be made, and its stack would take a seventh of a short scan. */
+/** Why its load ends then. */
 const LEFT = 'the scan was left';
 
 /** What a scan stands on. */
@@ -120,7 +120,7 @@ export class RangeScan {
   #restarts = 0;
   /** A load that was begun ahead. */
   #loading: Promise<void> | undefined;
-  /** Ends all loads: the caller's signal does, or that the scan is left. */
+  /** Ends the load of a scan that is left. */
   #leaving: AbortController | undefined;
 
   /** @throws {ClorthoError} `CLORTHO_INVALID`, `CLORTHO_HISTORY_TRUNCATED`. */
@@ -172,7 +172,6 @@ export class RangeScan {
     this.#left = 0;
     this.#rows.clear();
     if (this.#loading !== undefined) return this.#closeAfter(this.#loading);
-    this.#leaving?.abort(LEFT);
     this.#leaveShard();
     return undefined;
   }
@@ -305,9 +304,11 @@ export class RangeScan {
 
   /** Begins to load what the scan is blocked on, unless that was begun already. */
   #load(): void {
-    if (this.#loading !== undefined || this.#shard === undefined) return;
-    this.#leaving ??= this.#followSignal();
-    const work = this.#shard.load(this.#leaving.signal);
+    const shard = this.#shard;
+    if (this.#loading !== undefined || shard === undefined) return;
+    this.#leaving ??= new AbortController();
+    // The caller's signal is listened to for this load only: it may outlive the scan, and the scan may never be closed.
+    const work = withEither(this.#leaving.signal, this.#options.signal, (either) => shard.load(either));
     // What it failed with stays until it is asked for.
     const finish = async (): Promise<void> => {
       await work;
@@ -316,16 +317,6 @@ export class RangeScan {
     this.#loading = finish();
     // Whoever asks for the next chunk awaits it; if nobody does, nobody is concerned.
     this.#loading.catch(() => undefined);
-  }
-
-  /** One listener for all loads: `AbortSignal.any` would leave something behind on a signal that outlives the scan, each time. */
-  #followSignal(): AbortController {
-    const leaving = new AbortController();
-    const { signal } = this.#options;
-    if (signal?.aborted === true) leaving.abort(signal.reason);
-    const onAbort = (): void => leaving.abort(signal?.reason);
-    shared(signal)?.addEventListener('abort', onAbort, { signal: leaving.signal, once: true });
-    return leaving;
   }
 
   /** Enters the next shard that has keys of the range; `undefined` after the last one. */

@@ -3,21 +3,27 @@
  *
  *     older   put @1   put @4   │   put @7 ── put @9 ──▶       newest first: 9, 7, 4 if three versions are kept
  *                            horizon                           a delete at the horizon or below is never listed
+ *
+ * Versions are read a page at a time. A page ends with one that is no operand, which tells all that newer ones need of the past; it is listed
+ * with the next page, where what came before it is known.
+ *
+ *     versions   put 9   merge 8   put 7   del 5   put 4
+ *     pages      [listed  listed     ·  ]
+ *                                [listed  listed  listed]
  */
-import { compareBytes, type Hash64, hashBytes, keySuccessor } from '@clortho/base';
-import {
-  collectGroup,
-  historyOf,
-  historyWithNewest,
-  VersionGroup,
-  type VersionRules,
-} from '@clortho/compaction';
-import { BLOCKED, END, MergingCursor, type Step } from '@clortho/sst';
-import { abortable } from '../abortable.ts';
+import { abortable, equalBytes, type Hash64, hashBytes } from '@clortho/base';
+import { historyOf, historyWithNewest, VersionGroup, type VersionRules } from '@clortho/compaction';
+import { BLOCKED, MERGE, MergingCursor, NEVER, ROW, type SstCursor } from '@clortho/sst';
 import type { HistoryEntry, OwnBytes } from '../api.ts';
 import { holdsKey } from './file-bounds.ts';
 import type { LookupTarget } from './lookup.ts';
 import { loadRangeDeletes } from './range-deletes.ts';
+
+/** A page has about so many bytes of values, or so many versions. */
+const PAGE_BYTES = 1024 * 1024;
+const PAGE_VERSIONS = 1024;
+
+type Listed = ReturnType<typeof historyOf>;
 
 /** What to list. */
 export interface HistorySpan {
@@ -30,55 +36,98 @@ export interface HistorySpan {
   readonly versions: number;
 }
 
-/** Returns the versions of `key`, newest first; each value is made when its turn comes. */
-export async function readHistory(
-  { tables, family, files }: LookupTarget,
+/** Yields the versions of `key`, newest first; each value is made when its turn comes. */
+export async function* readHistory(
+  target: LookupTarget,
   key: Uint8Array,
   span: HistorySpan,
   signal?: AbortSignal,
-): Promise<Iterable<HistoryEntry>> {
-  const hash: Hash64 = { low: 0, high: 0 };
-  hashBytes(key, 0, key.length, hash);
-  const oldest = span.versions > 0 ? 0 : span.from;
-  const holding = [...files.delta, ...files.current, ...files.history].filter(
-    (file) =>
-      file.rows > 0 && holdsKey(file, key) && !(file.tier === 'history' && file.maxEndTimestamp < oldest),
-  );
-  const opened = await abortable(Promise.all(holding.map((file) => tables.open(file))), signal);
-  const cursors = opened.filter((sst) => sst.mayContain(hash.low, hash.high)).map((sst) => sst.cursor());
-  if (cursors.length === 0) return [];
-  const rangeDeletes = await abortable(loadRangeDeletes(tables, files.delta), signal);
-  const merged = new MergingCursor(cursors);
-  const group = new VersionGroup();
-  const after = keySuccessor(key);
+): AsyncGenerator<HistoryEntry> {
+  // The newest values are counted from the very newest one.
+  const read = span.versions > 0 ? { ...span, to: NEVER } : span;
+  const cursors = await cursorsFor(target, key, read, signal);
+  if (cursors.length === 0) return;
   try {
-    let step: Step = merged.seek(key);
-    for (;;) {
-      while (step === BLOCKED) step = await merged.load(signal);
-      if (!group.begun) {
-        if (step === END) return [];
-        const { keyBytes, keyStart, keyEnd } = merged;
-        if (compareBytes(keyBytes.subarray(keyStart, keyEnd), after) >= 0) return [];
-      }
-      step = collectGroup(merged, group, step);
-      if (step === BLOCKED) continue;
-      return entriesOf(listed(group, family.rulesWith(rangeDeletes), span));
-    }
+    const rangeDeletes = await abortable(loadRangeDeletes(target.tables, target.files.delta), signal);
+    const rules = target.family.rulesWith(rangeDeletes);
+    for await (const page of pagesOf(new MergingCursor(cursors), key, rules, read, signal))
+      yield* entriesOf(page.filter(({ timestamp }) => timestamp < span.to));
   } finally {
     for (const cursor of cursors) cursor.release();
   }
 }
 
-function listed(
-  group: VersionGroup,
-  rules: VersionRules,
-  { from, to, horizon, versions }: HistorySpan,
-): ReturnType<typeof historyOf> {
-  if (versions === 0) return historyOf(group, from, to, rules, horizon);
-  return historyWithNewest(group, versions, rules, horizon).filter(({ timestamp }) => timestamp < to);
+async function cursorsFor(
+  { tables, files }: LookupTarget,
+  key: Uint8Array,
+  span: HistorySpan,
+  signal: AbortSignal | undefined,
+): Promise<SstCursor[]> {
+  const hash: Hash64 = { low: 0, high: 0 };
+  hashBytes(key, 0, key.length, hash);
+  const holding = [...files.delta, ...files.current, ...files.history].filter(
+    (file) =>
+      file.rows > 0 &&
+      file.minTimestamp < span.to &&
+      holdsKey(file, key) &&
+      !(file.tier === 'history' && file.maxEndTimestamp < oldestOf(span)),
+  );
+  const opened = await abortable(Promise.all(holding.map((file) => tables.open(file))), signal);
+  const cursors = opened.filter((sst) => sst.mayContain(hash.low, hash.high)).map((sst) => sst.cursor());
+  for (const cursor of cursors) cursor.limitReadAhead(tables.readAheadShare(cursors.length));
+  return cursors;
 }
 
-function* entriesOf(versions: ReturnType<typeof historyOf>): Generator<HistoryEntry> {
+/** Yields what is to be listed; the values of a page can be asked for until the next one is. */
+async function* pagesOf(
+  cursor: MergingCursor<SstCursor>,
+  key: Uint8Array,
+  rules: VersionRules,
+  span: HistorySpan,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<Listed> {
+  const { from, horizon } = span;
+  const group = new VersionGroup();
+  let { to, versions } = span;
+  let bytes = 0;
+  for (let step = cursor.seek(key, to - 1); ; step = cursor.next()) {
+    while (step === BLOCKED) step = await cursor.load(signal);
+    if (step !== ROW) break;
+    if (
+      group.begun
+        ? !group.holds(cursor)
+        : !equalBytes(cursor.keyBytes.subarray(cursor.keyStart, cursor.keyEnd), key)
+    )
+      break;
+    if (!group.begun) group.begin(cursor);
+    group.push(cursor);
+    bytes += cursor.valueEnd - cursor.valueStart;
+    const { timestamp, kind } = cursor;
+    if (kind === MERGE) continue;
+    if (timestamp < oldestOf(span)) break;
+    if (timestamp < from || (bytes < PAGE_BYTES && group.length < PAGE_VERSIONS)) continue;
+    const page = historyOf(group, timestamp + 1, to, rules, horizon).filter(
+      (entry) => entry.timestamp > timestamp,
+    );
+    versions -= page.filter((entry) => entry.kind === 'put').length;
+    yield page;
+    to = timestamp + 1;
+    bytes = 0;
+    group.begin(cursor);
+    group.push(cursor);
+  }
+  if (!group.begun) return;
+  yield span.versions === 0
+    ? historyOf(group, from, to, rules, horizon)
+    : historyWithNewest(group, versions, rules, horizon).filter(({ timestamp }) => timestamp < to);
+}
+
+/** Returns the timestamp below which one version is needed at most, beside operands. */
+function oldestOf({ from, versions }: HistorySpan): number {
+  return versions > 0 ? 0 : from;
+}
+
+function* entriesOf(versions: Listed): Generator<HistoryEntry> {
   for (const { timestamp, kind, value } of versions)
     yield kind === 'del' || value === undefined
       ? { timestamp, kind: 'del', value: undefined }

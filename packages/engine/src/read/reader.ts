@@ -4,9 +4,10 @@
  * Invariants:
  * - One call sees one cut across shards.
  * - A read that loses a file to garbage collection starts over on a newer view, a scan where it left off and at
- *   the same times; a file that is missing although it is live is `CLORTHO_CORRUPT`.
+ *   the same times, a history below its last version; a file that is missing although it is live is `CLORTHO_CORRUPT`.
  */
 import {
+  abortable,
   type Clock,
   copyBytes,
   type Hash64,
@@ -25,7 +26,6 @@ import {
   shardPosition,
 } from '@clortho/manifest';
 import { BLOCKED, NEVER, ROW } from '@clortho/sst';
-import { abortable } from '../abortable.ts';
 import type {
   Bytes,
   HistoryEntry,
@@ -278,26 +278,45 @@ export class Reader {
     const family = this.#context.family(options.family);
     const turn = this.#context.turns.wait(1);
     if (turn !== undefined) await abortable(turn, options.signal);
-    const entries = await this.#restarting(await this.#viewFor(options), options.signal, async (view) => {
-      const state = stateOf(view, key);
-      const horizon = horizonOf(state.head, family.record.number);
-      const last = options.from === undefined ? horizon : timestampOf(options.from, 'from');
-      if (last < horizon) throw truncated(family, 'from', last, horizon);
-      // A horizon that was given as a `Date` is the end of its millisecond.
-      const from =
-        options.from === undefined ? horizon : Math.max(horizon, startTimestampOf(options.from, 'from'));
-      const settled = settledTimestamp(state.head);
-      const to = options.to === undefined ? NEVER : startTimestampOf(options.to, 'to');
-      const target = this.#target(state, family, { asOf: settled, expiryAt: settled, latest: false });
-      const versions = options.from === undefined ? family.record.keepVersions : 0;
-      return readHistory(target, key, { from, to, horizon, versions }, options.signal);
-    });
-    for (const entry of entries) {
-      const others = this.#context.turns.goOn(1);
-      if (others !== undefined) await abortable(others, options.signal);
-      check(options.signal);
-      yield entry;
+    let view = await this.#viewFor(options);
+    let below = NEVER;
+    for (let restarts = 0; ; restarts += 1) {
+      try {
+        for await (const entry of this.#historyIn(view, family, key, options, below)) {
+          const others = this.#context.turns.goOn(1);
+          if (others !== undefined) await abortable(others, options.signal);
+          check(options.signal);
+          below = entry.timestamp;
+          restarts = 0;
+          yield entry;
+        }
+        return;
+      } catch (error) {
+        view = await this.#viewAfter(error, view, restarts, options.signal);
+      }
     }
+  }
+
+  /** Yields the versions below a timestamp that a view has. */
+  #historyIn(
+    view: StoreView,
+    family: Family,
+    key: Uint8Array,
+    options: HistoryOptions,
+    below: number,
+  ): AsyncGenerator<HistoryEntry> {
+    const state = stateOf(view, key);
+    const horizon = horizonOf(state.head, family.record.number);
+    const last = options.from === undefined ? horizon : timestampOf(options.from, 'from');
+    if (last < horizon) throw truncated(family, 'from', last, horizon);
+    // A horizon that was given as a `Date` is the end of its millisecond.
+    const from =
+      options.from === undefined ? horizon : Math.max(horizon, startTimestampOf(options.from, 'from'));
+    const settled = settledTimestamp(state.head);
+    const to = options.to === undefined ? below : Math.min(below, startTimestampOf(options.to, 'to'));
+    const target = this.#target(state, family, { asOf: settled, expiryAt: settled, latest: false });
+    const versions = options.from === undefined ? family.record.keepVersions : 0;
+    return readHistory(target, key, { from, to, horizon, versions }, options.signal);
   }
 
   /** Returns what `get` would if memory can answer, else NOT_RESIDENT. */
@@ -509,11 +528,20 @@ export class Reader {
       try {
         return await read(view);
       } catch (error) {
-        if (!isWorthAnother(error, restarts)) throw error;
-        if (error instanceof VanishedFile)
-          view = await abortable(this.#context.source.replace(error), signal);
+        view = await this.#viewAfter(error, view, restarts, signal);
       }
     }
+  }
+
+  /** Returns the view on which a read that failed starts over; throws `error` if that is not worth it. */
+  async #viewAfter(
+    error: unknown,
+    view: StoreView,
+    restarts: number,
+    signal: AbortSignal | undefined,
+  ): Promise<StoreView> {
+    if (!isWorthAnother(error, restarts)) throw error;
+    return error instanceof VanishedFile ? abortable(this.#context.source.replace(error), signal) : view;
   }
 }
 

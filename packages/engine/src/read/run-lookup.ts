@@ -1,8 +1,7 @@
 /** Running a lookup to its end: at once where memory can answer, else with loads in between. */
-import type { Hash64 } from '@clortho/base';
+import { abortable, type Hash64 } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import { BLOCKED } from '@clortho/sst';
-import { abortable } from '../abortable.ts';
 import type { Lookup, LookupTarget } from './lookup.ts';
 import { loadRangeDeletes } from './range-deletes.ts';
 

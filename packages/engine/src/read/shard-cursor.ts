@@ -19,7 +19,7 @@ import { arrayOf, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import type { BlockCursor, CollectorDefinition, MayMatch, SstCursor, Statistics } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
-import type { Tables } from '../view/tables.ts';
+import { CURSORS_AHEAD_MAX, type Tables } from '../view/tables.ts';
 import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
 import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { LevelCursor, leaveFile } from './level-cursor.ts';
@@ -101,6 +101,8 @@ export class ShardCursor {
     if (current.length > 0 && isOneLane(files.current)) this.#add(tables, current as Readonly<Lane>);
     else this.#addAll(tables, current);
     this.#addAll(tables, history);
+    if (this.#inputs.length > CURSORS_AHEAD_MAX)
+      for (const input of this.#inputs) input.limitReadAhead(tables.readAheadShare(this.#inputs.length));
   }
 
   /** What is to be merged. */

@@ -91,6 +91,7 @@ export class Snapshot {
           session.assertValid();
           // This machine may have slept through its lease, which its clock need not show.
           await session.renew();
+          context.reader.tables.tellLost(lost);
           throw lost;
         },
       },
@@ -109,7 +110,7 @@ export class Snapshot {
 
   /** Reads a key; see {@link Store.get}. */
   async get(key: Bytes, options: Omit<ReadOptions, 'atLeast'> = {}): Promise<OwnBytes | undefined> {
-    this.#check(options.signal);
+    this.#check(undefined);
     return this.#reader.get(key, options);
   }
 
@@ -118,7 +119,7 @@ export class Snapshot {
     keys: readonly Bytes[],
     options: Omit<ReadOptions, 'atLeast'> = {},
   ): Promise<(OwnBytes | undefined)[]> {
-    this.#check(options.signal);
+    this.#check(undefined);
     return this.#reader.getMany(keys, options);
   }
 

@@ -12,6 +12,7 @@
  * - The work may run several times; what it did in attempts before the last is forgotten.
  */
 import {
+  abortable,
   type Clock,
   ClorthoError,
   isClorthoError,
@@ -19,7 +20,6 @@ import {
   randomFraction,
   throwIfAborted,
 } from '@clortho/base';
-import { abortable } from '../abortable.ts';
 import type { CallOptions, Operation, Timestamp, WriteResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { CommitRequest, Committer } from '../commit/committer.ts';
@@ -107,7 +107,7 @@ async function runOnce<T>(
     conflicts.push(error);
     throw error;
   });
-  const transaction = new Transaction(view, reader, context.familyOf);
+  const transaction = new Transaction(view, reader, context.familyOf, options.signal);
   let value: T;
   try {
     value = await work(transaction);

@@ -50,10 +50,17 @@ export class Transaction {
   readonly #familyOf: (name: string | undefined) => Family;
   readonly #reads: ReadSet;
   readonly #writes: PendingWrites;
+  readonly #signal: AbortSignal | undefined;
   #ended = false;
 
-  /** Made by {@link Store.transact}; reads `view` through `reader`. */
-  constructor(view: StoreView, reader: Reader, familyOf: (name: string | undefined) => Family) {
+  /** Made by {@link Store.transact}; reads `view` through `reader`. `signal` is that of reads which have none of their own. */
+  constructor(
+    view: StoreView,
+    reader: Reader,
+    familyOf: (name: string | undefined) => Family,
+    signal: AbortSignal | undefined,
+  ) {
+    this.#signal = signal;
     this.#view = view;
     this.#reader = reader;
     this.#familyOf = familyOf;
@@ -72,7 +79,7 @@ export class Transaction {
       family,
       own,
       effect,
-      await this.#reader.rowIn(this.#view, family, own, options.signal),
+      await this.#reader.rowIn(this.#view, family, own, options.signal ?? this.#signal),
     );
   }
 
@@ -88,7 +95,7 @@ export class Transaction {
     // What the transaction writes from here on is not seen, however long the reads take.
     const effects = own.map((key) => this.#writes.effectOn(family, key));
     const asked = own.filter((_, place) => !isDecisive(effects[place] as Effect));
-    const found = await this.#reader.manyIn(this.#view, family, asked, options.signal);
+    const found = await this.#reader.manyIn(this.#view, family, asked, options.signal ?? this.#signal);
     let next = 0;
     return effects.map((effect, place) =>
       isDecisive(effect)
@@ -164,7 +171,7 @@ export class Transaction {
     family: Family,
     interval: KeyInterval,
     own: WritesWithin,
-    { reverse = false, limit = Number.POSITIVE_INFINITY, signal }: TransactionScanOptions,
+    { reverse = false, limit = Number.POSITIVE_INFINITY, signal = this.#signal }: TransactionScanOptions,
   ): AsyncGenerator<ScanRow> {
     const range = new RangeRead(family, interval, reverse);
     this.#reads.addRange(range);
@@ -221,6 +228,7 @@ export class Transaction {
   #check(options: CallOptions, call?: 'transactionRead' | 'transactionScan'): void {
     if (call !== undefined) checkNames(options, call);
     throwIfAborted(options.signal);
+    if (call !== undefined) throwIfAborted(this.#signal);
     if (this.#ended) throw new ClorthoError('CLORTHO_CLOSED', 'the transaction has ended');
   }
 }

@@ -118,13 +118,17 @@ async function lostRows(
       if (timestamp <= horizon || !isWithin(row.key, start, end)) continue;
       const target = { tables, family, files, time };
       const span = { from: timestamp, to: timestamp + 1, horizon, versions: 0 };
-      const versions = await readHistory(target, row.key, span, signal)
-        .then((each) => [...each])
-        .catch(nothingIfUnreadable);
+      const versions = await allOf(readHistory(target, row.key, span, signal)).catch(nothingIfUnreadable);
       if (versions !== undefined && !tells(versions, row.kind, timestamp)) lost.push(row);
     }
   }
   return lost;
+}
+
+async function allOf(versions: AsyncIterable<HistoryEntry>): Promise<HistoryEntry[]> {
+  const all: HistoryEntry[] = [];
+  for await (const version of versions) all.push(version);
+  return all;
 }
 
 function isWithin(key: Uint8Array, start: Uint8Array, end: Uint8Array | undefined): boolean {

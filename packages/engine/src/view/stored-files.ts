@@ -17,11 +17,10 @@
  * - An object that is gone surfaces as {@link VanishedFile}, so that a read can start over on a newer view; one that came
  *   back short as `CLORTHO_CORRUPT` naming it.
  */
-import { type Clock, ClorthoError, isClorthoError } from '@clortho/base';
-import type { DiskCache, DiskCacheStats } from '@clortho/block-cache';
+import { abortable, type Clock, ClorthoError, isClorthoError } from '@clortho/base';
+import type { DiskCache, DiskCacheStats, FetchRange } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import type { ObjectStore } from '@clortho/object-store';
-import { abortable } from '../abortable.ts';
 import { finishesWithin } from '../finishes-within.ts';
 import type { StoreEvent } from '../options.ts';
 
@@ -66,6 +65,7 @@ export class StoredFiles {
   readonly #toldLost = new Set<string>();
   /** Files that are being removed from disk: who wants them meanwhile waits, and finds nothing there. */
   readonly #leaving = new Map<string, Promise<void>>();
+  #isClosed = false;
 
   /** Borrows the object store, and takes over the disk. */
   constructor(context: StoredFilesContext) {
@@ -94,10 +94,9 @@ export class StoredFiles {
     const { disk } = this.#context;
     if (disk === undefined) return this.#get(file.id, offset, length, signal);
     await this.#leaving.get(file.id);
-    // Whoever waits for the same page shares the fetch, so none of them may cancel it.
-    const fetch = (from: number, bytes: number): Promise<Uint8Array> => this.#get(file.id, from, bytes);
+    const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted);
     try {
-      return await abortable(disk.read(this.#cached(file), offset, length, fetch), signal);
+      return await abortable(disk.read(this.#cached(file), offset, length, fetch, signal), signal);
     } catch (error) {
       if (error instanceof VanishedFile || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
       // A page is more than was asked for: the object may be whole where it matters.
@@ -140,8 +139,8 @@ export class StoredFiles {
   ): Promise<number> {
     if (file.content !== undefined) return 0;
     let fetched = 0;
-    const fetch = async (from: number, count: number): Promise<Uint8Array> => {
-      const bytes = await this.#get(file.id, from, count);
+    const fetch: FetchRange = async (from, count, wanted) => {
+      const bytes = await this.#get(file.id, from, count, wanted);
       fetched += bytes.length;
       return bytes;
     };
@@ -176,8 +175,9 @@ export class StoredFiles {
     this.#context.onEvent?.({ type: 'objectLost', object: objectKey(id), cause });
   }
 
-  /** Writes what waits for the disk, as far as that does not take long, and closes the cache on it. */
+  /** Writes what waits for the disk, as far as that does not take long, and closes the cache on it. Nothing is fetched any more. */
   async close(clock: Clock): Promise<void> {
+    this.#isClosed = true;
     const { disk } = this.#context;
     if (disk === undefined) return;
     const isSettled = await finishesWithin(clock, SETTLE_MS_MAX, disk.settled());
@@ -190,6 +190,8 @@ export class StoredFiles {
   }
 
   async #get(id: string, offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array> {
+    // The object store may be the caller's, and stay open.
+    if (this.#isClosed) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
     let cause: unknown;
     try {
       const bytes = await this.#context.objects.get(objectKey(id), { offset, length, signal });

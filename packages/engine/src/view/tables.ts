@@ -13,7 +13,7 @@ import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type Ss
 import { copyInTurns, Pace } from '../pace.ts';
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, TAIL_WEIGHT } from './open-file.ts';
-import type { MergeRead, StoredFile, StoredFiles } from './stored-files.ts';
+import type { MergeRead, StoredFile, StoredFiles, VanishedFile } from './stored-files.ts';
 
 /** Files up to this part of the budget of open files are kept whole when they were written here. */
 const WHOLE_FRACTION = 1 / 8;
@@ -21,6 +21,10 @@ const WHOLE_FRACTION = 1 / 8;
 const BLOCKS_PER_FILE = 2 ** 21;
 /** How much a scan reads at once in the end. */
 const READ_AHEAD_BYTES_MAX = 1024 * 1024;
+/** So many cursors of one read may each do that; more share as much, … */
+export const CURSORS_AHEAD_MAX = 16;
+/** … or this part of the budget of blocks, if that is more. */
+const READ_AHEAD_FRACTION = 1 / 4;
 
 /** What tables need from the store. */
 export interface TablesContext {
@@ -84,6 +88,14 @@ export class Tables {
     return bytesMax - bytes;
   }
 
+  /** Returns how much each of so many cursors of one read may read ahead. */
+  readAheadShare(cursors: number): number {
+    return (
+      Math.max(CURSORS_AHEAD_MAX * READ_AHEAD_BYTES_MAX, READ_AHEAD_FRACTION * this.#context.cacheBytes) /
+      cursors
+    );
+  }
+
   /** Tells whether the file is open, or can be without pushing out others. */
   hasRoomFor(file: FileEntry): boolean {
     if (this.get(file) !== undefined) return true;
@@ -103,6 +115,11 @@ export class Tables {
     if (copy !== undefined) return { bytes: await copy, isNear: true };
     const { bytes, isNear, isShared } = await files.readOnce(file, offset, length, signal);
     return { bytes: isShared ? await copyInTurns([bytes], clock) : bytes, isNear };
+  }
+
+  /** Tells, once, of a file that is gone although it is live or pinned. */
+  tellLost(lost: VanishedFile): void {
+    this.#context.files.tellLost(lost.file, lost);
   }
 
   /** Removes what is on disk of files that a merge found damaged. */
@@ -129,7 +146,7 @@ export class Tables {
     const load = async (): Promise<OpenFile> =>
       OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number)));
     // One that is there is read at once: it could be forgotten while anything is waited for.
-    return (this.#resident(number) ?? (await this.#open.load(number, load))).sst();
+    return (this.#open.get(number) ?? (await this.#open.load(number, load))).sst();
   }
 
   /**
@@ -176,7 +193,8 @@ export class Tables {
   /** Offers a block of a file to the index, if it is in the cache. */
   indexBlock({ id }: FileEntry, ordinal: number): void {
     const number = this.#numbers.get(id);
-    const block = number === undefined ? undefined : this.#blocks.get(number * BLOCKS_PER_FILE + ordinal);
+    const block =
+      number === undefined ? undefined : this.#blocks.get(number * BLOCKS_PER_FILE + ordinal, true);
     if (block !== undefined) this.index.offer(id, block);
   }
 
@@ -209,7 +227,7 @@ export class Tables {
 
   #find({ id }: Pick<FileEntry, 'id'>): OpenFile | undefined {
     const number = this.#numbers.get(id);
-    return number === undefined ? undefined : this.#open.get(number);
+    return number === undefined ? undefined : this.#open.get(number, true);
   }
 
   /** What is not there does not count as a miss. */

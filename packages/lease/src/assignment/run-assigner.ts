@@ -13,7 +13,7 @@
  * - Resources of a session that is over are placed at once; balancing waits until nobody has come for a while, and moves
  *   a few at a time.
  */
-import { ClorthoError, isClorthoError } from '@clortho/base';
+import { ClorthoError, isClorthoError, withEither } from '@clortho/base';
 import type { Register } from '@clortho/registers';
 import type { Lease } from '../lease/lease.ts';
 import { decodeLease } from '../lease/lease-record.ts';
@@ -33,7 +33,6 @@ import {
 import { isPassing } from '../record/register-line.ts';
 import type { LeaseSession } from '../session/lease-session.ts';
 import { checkedMs } from '../time/checked-ms.ts';
-import { withEither } from '../time/either-signal.ts';
 import { pause } from '../time/pause.ts';
 import { decodePlan, encodePlan, type PlanRecord } from './plan-record.ts';
 import { type Answered, unlessAborted, whileAnswered } from './while-answered.ts';

@@ -13,7 +13,7 @@
  *   taken; what a claim on its way still brings is given back unserved.
  * - A resource that is out of reach is not in the way of those behind it in the plan.
  */
-import { isClorthoError } from '@clortho/base';
+import { isClorthoError, withEither } from '@clortho/base';
 import type { Lease } from '../lease/lease.ts';
 import { decodeLease } from '../lease/lease-record.ts';
 import { checkedGroup, planPrefix, RESOURCE_PREFIX, resourceKey } from '../record/keys.ts';
@@ -21,7 +21,6 @@ import { isPassing } from '../record/register-line.ts';
 import type { LeaseSession } from '../session/lease-session.ts';
 import type { SessionId } from '../session/session-record.ts';
 import { checkedMs } from '../time/checked-ms.ts';
-import { withEither } from '../time/either-signal.ts';
 import { pause } from '../time/pause.ts';
 import { decodePlan, type PlanRecord } from './plan-record.ts';
 import { type Answered, whileAnswered } from './while-answered.ts';

@@ -7,8 +7,14 @@
  * Invariants:
  * - Work that ended leaves no timer and no listener behind.
  */
-import { abortedError, type Clock, ClorthoError, isClorthoError, throwIfAborted } from '@clortho/base';
-import { withEither } from '../time/either-signal.ts';
+import {
+  abortedError,
+  type Clock,
+  ClorthoError,
+  isClorthoError,
+  throwIfAborted,
+  withEither,
+} from '@clortho/base';
 import { pause } from '../time/pause.ts';
 
 /** Work that is under way. */

@@ -15,7 +15,7 @@
  * - Whoever is told that one lease ended with the session finds all others ended, too.
  * - Nothing but a claim makes a lease, and a claim of a generation that is over makes none.
  */
-import { ClorthoError, isClorthoError } from '@clortho/base';
+import { ClorthoError, isClorthoError, withEither } from '@clortho/base';
 import { resourceKey, sessionKey } from '../record/keys.ts';
 import { isPassing, isUnreadable, type RegisterLine } from '../record/register-line.ts';
 import type { LeaseEvent } from '../session/lease-event.ts';
@@ -27,7 +27,6 @@ import {
   type SessionId,
   type SessionRecord,
 } from '../session/session-record.ts';
-import { withEither } from '../time/either-signal.ts';
 import { KeptForHeirs } from './kept-for-heirs.ts';
 import { KeyedOrder } from './keyed-order.ts';
 import { HeldLease, type LeaseHost, type LossReason } from './lease.ts';

@@ -25,6 +25,7 @@ import {
   systemClock,
   systemRandom,
   throwIfAborted,
+  withEither,
 } from '@clortho/base';
 import type { RegisterStore } from '@clortho/registers';
 import { type CampaignOptions, campaign } from '../election/campaign.ts';
@@ -34,7 +35,6 @@ import { waitFor } from '../lease/wait-for.ts';
 import { type ListedLease, type ListOptions, listLeases } from '../listing/list-leases.ts';
 import { checkedName, checkedResource } from '../record/keys.ts';
 import { isPassing, isUnreadable, RegisterLine } from '../record/register-line.ts';
-import { withEither } from '../time/either-signal.ts';
 import { Pulse } from '../time/pulse.ts';
 import { type LeaseTiming, leaseTiming } from '../time/timing.ts';
 import {

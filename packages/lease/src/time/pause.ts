@@ -1,6 +1,5 @@
 /** A wait that an abort cuts short: for loops that look at their signals themselves. */
-import { type Clock, isClorthoError } from '@clortho/base';
-import { withEither } from './either-signal.ts';
+import { type Clock, isClorthoError, withEither } from '@clortho/base';
 
 /** Returns after `ms` milliseconds, or as soon as one of the signals aborts. */
 export async function pause(

@@ -14,7 +14,7 @@
  * - The loser is aborted as soon as there is an answer.
  * - A request fails only if both fail, and then as the first did.
  */
-import type { Clock } from '@clortho/base';
+import { type Clock, withEither } from '@clortho/base';
 import type { ObjectCounters } from '../object-store.ts';
 
 /** When to send a second request. */
@@ -62,41 +62,44 @@ export function hedge(
     const sorted = durations.toSorted((left, right) => left - right);
     return Math.max(delayMsMin, sorted[Math.floor(quantile * (sorted.length - 1))] as number);
   };
-  return {
-    async run(signal, send) {
-      budget = Math.min(BUDGET_MAX, budget + BUDGET_PER_REQUEST);
-      const startedMs = clock.monotonic();
-      const answered = new AbortController();
-      const both = signal === undefined ? answered.signal : AbortSignal.any([signal, answered.signal]);
-      let mayHedge = true;
-      const first = send(both, () => {
+  /** `both` aborts with the signal of the caller, and once the request is `answered`. */
+  const race = async <T>(send: HedgedSend<T>, answered: AbortController, both: AbortSignal): Promise<T> => {
+    budget = Math.min(BUDGET_MAX, budget + BUDGET_PER_REQUEST);
+    const startedMs = clock.monotonic();
+    let mayHedge = true;
+    const first = send(both, () => {
+      mayHedge = false;
+    });
+    const wait = delayMs();
+    try {
+      if (wait === undefined) return await first;
+      const second = clock.sleep(wait, both).then(() => {
+        if (!mayHedge || budget < 1) return first;
         mayHedge = false;
-      });
-      const wait = delayMs();
-      try {
-        if (wait === undefined) return await first;
-        const second = clock.sleep(wait, both).then(() => {
-          if (!mayHedge || budget < 1) return first;
-          mayHedge = false;
-          budget -= 1;
-          counters.hedges = (counters.hedges ?? 0) + 1;
-          return send(both, () => undefined).then((value) => {
-            if (!both.aborted) counters.hedgesWon = (counters.hedgesWon ?? 0) + 1;
-            return value;
-          });
+        budget -= 1;
+        counters.hedges = (counters.hedges ?? 0) + 1;
+        return send(both, () => undefined).then((value) => {
+          if (!both.aborted) counters.hedgesWon = (counters.hedgesWon ?? 0) + 1;
+          return value;
         });
-        first.then(
-          () => answered.abort(),
-          () => mayHedge && answered.abort(), // Nothing else is on its way: do not wait for the delay.
-        );
-        return await Promise.any([first, second]);
-      } catch (error) {
-        if (error instanceof AggregateError) return await first; // Both failed: the first error says why.
-        throw error;
-      } finally {
-        answered.abort();
-        remember(clock.monotonic() - startedMs);
-      }
+      });
+      first.then(
+        () => answered.abort(),
+        () => mayHedge && answered.abort(), // Nothing else is on its way: do not wait for the delay.
+      );
+      return await Promise.any([first, second]);
+    } catch (error) {
+      if (error instanceof AggregateError) return await first; // Both failed: the first error says why.
+      throw error;
+    } finally {
+      answered.abort();
+      remember(clock.monotonic() - startedMs);
+    }
+  };
+  return {
+    run(signal, send) {
+      const answered = new AbortController();
+      return withEither(answered.signal, signal, (both) => race(send, answered, both));
     },
   };
 }

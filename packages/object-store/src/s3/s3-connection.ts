@@ -7,11 +7,12 @@
  * Invariants:
  * - The SDK itself never repeats a request (`maxAttempts: 1`): whoever repeats must know that an earlier attempt
  *   may have landed.
- * - A waiting repetition holds no place and no socket.
+ * - A waiting repetition holds no place and no socket, and does not outlast `close`.
  */
 import type * as Sdk from '@aws-sdk/client-s3';
 import {
   abortedError,
+  type Clock,
   limiter,
   type RetryVerdict,
   renewable,
@@ -20,6 +21,7 @@ import {
   systemClock,
   systemRandom,
   throwIfAborted,
+  withEither,
 } from '@clortho/base';
 import { type CleanUps, cleanUps } from './clean-ups.ts';
 import { type S3Place, s3Error } from './s3-error.ts';
@@ -81,6 +83,8 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
   });
 
   const cleaning = cleanUps(clock);
+  const closing = new AbortController();
+  const waits = wokenBy(closing.signal, clock);
 
   return {
     place,
@@ -101,7 +105,7 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
           }
         });
       try {
-        return await retry(policy, { clock, random, signal }, repeats, () => places.run(send, signal));
+        return await retry(policy, { clock: waits, random, signal }, repeats, () => places.run(send, signal));
       } catch (error) {
         throwIfAborted(signal);
         if (error instanceof Error && error.name === 'AbortError') throw abortedError(signal);
@@ -111,7 +115,20 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
     async close() {
       await cleaning.close();
       await s3.close();
+      closing.abort();
     },
+  };
+}
+
+/** Returns a clock whose sleeps are over once `closing` aborts: a repetition comes at once then, and finds the client closed. */
+function wokenBy(closing: AbortSignal, clock: Clock): Clock {
+  return {
+    now: () => clock.now(),
+    monotonic: () => clock.monotonic(),
+    sleep: (ms, signal) =>
+      withEither(closing, signal, (either) => clock.sleep(ms, either)).catch((error: unknown) => {
+        if (!closing.aborted) throw error;
+      }),
   };
 }
 

@@ -6,7 +6,7 @@
  *   does not wait for that.
  */
 import type { CompletedPart } from '@aws-sdk/client-s3';
-import { limiter } from '@clortho/base';
+import { limiter, withEither } from '@clortho/base';
 import { presentError } from '../backend/object-backend.ts';
 import type { ObjectCounters } from '../object-store.ts';
 import type { S3Connection } from './s3-connection.ts';
@@ -66,10 +66,9 @@ async function uploadParts(
   const count = Math.ceil(bytes.length / partBytes);
   const lanes = limiter(PARTS_AT_ONCE);
   const stop = new AbortController();
-  const stopped = signal === undefined ? stop.signal : AbortSignal.any([signal, stop.signal]);
   let failure: unknown;
 
-  const upload = async (index: number): Promise<CompletedPart> => {
+  const upload = async (index: number, stopped: AbortSignal): Promise<CompletedPart> => {
     const Body = bytes.subarray(index * partBytes, (index + 1) * partBytes);
     const PartNumber = index + 1;
     return connection.request(stopped, async ({ client, sdk, options }) => {
@@ -81,15 +80,16 @@ async function uploadParts(
       return { PartNumber, ETag: answer.ETag, ...crc32 };
     });
   };
-  const parts = await Promise.allSettled(
-    Array.from({ length: count }, (_, index) =>
-      lanes
-        .run(() => upload(index), stopped)
-        .catch((error: unknown) => {
-          failure ??= error;
-          stop.abort();
-          throw error;
-        }),
+  const fail = (error: unknown): never => {
+    failure ??= error;
+    stop.abort();
+    throw error;
+  };
+  const parts = await withEither(stop.signal, signal, (stopped) =>
+    Promise.allSettled(
+      Array.from({ length: count }, (_, index) =>
+        lanes.run(() => upload(index, stopped), stopped).catch(fail),
+      ),
     ),
   );
   if (failure !== undefined) throw failure as Error;

@@ -3,14 +3,14 @@ import type { Block } from '../block/block.ts';
 
 /** Decoded blocks by number: `file * BLOCKS_MAX + ordinal`. May forget at any time. */
 export interface BlockCache {
-  /** Returns a block that is there, at once. */
-  get(key: number): Block | undefined;
+  /** Returns a block that is there, at once. For a cache that counts misses: a reader that `willAskAgain` does so before it reads the block. */
+  get(key: number, willAskAgain?: boolean): Block | undefined;
   /** Tells whether a block is there, without using it. */
   has(key: number): boolean;
   /** Tells whether a block that was missed, and weighs about so much, is worth decoding and keeping. Without this, all are. */
   admits?(key: number, weight: number): boolean;
-  /** Returns a block that is there, or loads it; concurrent calls for one key may share a load. */
-  load(key: number, load: () => Promise<Block>): Promise<Block>;
+  /** Returns a block that is there, or loads it; concurrent calls for one key may share a load. A signal that `load` is given must not abort while one of them waits. */
+  load(key: number, load: (signal?: AbortSignal) => Promise<Block>, signal?: AbortSignal): Promise<Block>;
   /** Offers a block. */
   set(key: number, block: Block): void;
 }

@@ -2,11 +2,12 @@
  * From a block's ordinal to the decoded block: out of the cache, out of memory, or out of the source.
  *
  * Invariants:
- * - A load shared through the cache is not cancelled by the signal of one of its waiters.
+ * - A load that is shared is cancelled when the last of its waiters gives up, and no sooner.
+ * - A block counts as missed once, when it is read or decoded for want of it, however often it was looked for.
  * - A block that is cached is not replaced by a second copy: others may hold the first for as long as the cache has it.
  * - A cached block does not keep alive more memory than it weighs.
  */
-import { abortedError, copyBytes, shared, throwIfAborted } from '@clortho/base';
+import { abortable, copyBytes, Flight, throwIfAborted } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import { decodeBlock } from '../block/decode-block.ts';
 import { pickVersions } from '../block/pick-versions.ts';
@@ -39,7 +40,7 @@ export class BlockReader {
   readonly #cache: BlockCache | undefined;
   readonly #firstCacheKey: number;
   /** Stretches that are being read, by the block that they are read for: scans that come to it together read it once. */
-  readonly #stretches = new Map<number, Promise<Stretch>>();
+  readonly #stretches = new Map<number, Flight<Stretch>>();
   /** Some of those that cursors hold, and how many do: who comes to a block of one before its cursor did finds it there. */
   readonly #held = new Map<Stretch, number>();
   #joined: JoinedReads | undefined;
@@ -67,20 +68,23 @@ export class BlockReader {
   resident(ordinal: number, memory?: WorkMemory): Block | undefined {
     if (memory !== undefined && this.#whole !== undefined)
       return this.decode(ordinal, this.#whole, 0, true, memory);
-    const cached = this.#cache?.get(this.#firstCacheKey + ordinal);
+    const cached = this.#cache?.get(this.#firstCacheKey + ordinal, true);
     if (cached !== undefined || this.#whole === undefined) return cached;
     return this.keep(ordinal, this.#whole, 0);
   }
 
   /** Returns a block, loading it through the cache if there is one. */
   async load(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
-    const resident = this.resident(ordinal);
-    if (resident !== undefined) return resident;
-    throwIfAborted(signal);
+    if (this.#whole !== undefined) return this.keep(ordinal, this.#whole, 0);
+    const key = this.#firstCacheKey + ordinal;
     const cache = this.#cache;
+    const cached = cache?.get(key);
+    if (cached !== undefined) return cached;
+    throwIfAborted(signal);
     if (cache === undefined) return this.#fetch(ordinal, signal);
-    return unlessAborted(
-      cache.load(this.#firstCacheKey + ordinal, () => this.#fetchJoined(ordinal)),
+    // A cache need not heed the signal.
+    return abortable(
+      cache.load(key, (wanted) => this.#fetchJoined(ordinal, wanted), signal),
       signal,
     );
   }
@@ -99,7 +103,7 @@ export class BlockReader {
     if (this.#cache.admits?.(this.#firstCacheKey + ordinal, weight) !== false) return undefined;
     const offset = index.offsetAt(ordinal);
     const reading = this.#source.readNear(offset, index.endAt(ordinal) - offset);
-    return reading && unlessAborted(reading, signal);
+    return reading && abortable(reading, signal);
   }
 
   /** Returns what {@link pickVersions} does of a block as it is stored. */
@@ -107,6 +111,8 @@ export class BlockReader {
     const { index, origin, timestamp } = this.#tail;
     const { firstBlock, rawBytes, rows } = index.partitionOf(ordinal);
     const entry = ordinal - firstBlock;
+    // It was read for want of it.
+    this.#cache?.get(this.#firstCacheKey + ordinal);
     try {
       const section = decodeStoredBlock(
         stored,
@@ -150,14 +156,15 @@ export class BlockReader {
     signal: AbortSignal | undefined,
   ): Promise<Stretch> {
     throwIfAborted(signal);
-    let stretch = this.#stretches.get(wanted);
-    if (stretch === undefined) {
-      stretch = this.read(first, end, undefined)
+    const known = this.#stretches.get(wanted);
+    if (known?.isAbandoned === false) return known.join(signal);
+    const flight: Flight<Stretch> = new Flight(signal !== undefined, (stop) =>
+      this.read(first, end, stop)
         .then((bytes) => ({ first, end, bytes }))
-        .finally(() => this.#stretches.delete(wanted));
-      this.#stretches.set(wanted, stretch);
-    }
-    return unlessAborted(stretch, signal);
+        .finally(() => this.#stretches.get(wanted) === flight && this.#stretches.delete(wanted)),
+    );
+    this.#stretches.set(wanted, flight);
+    return flight.join(signal);
   }
 
   /** Shares a stretch with others, until its holders {@link release} it or newer ones are held. */
@@ -192,7 +199,7 @@ export class BlockReader {
       while (
         stop < end &&
         (stop === at || index.endAt(stop) <= offset + this.readAheadBytesMax) &&
-        this.resident(stop) === undefined
+        !this.isCached(stop)
       ) {
         stop += 1;
       }
@@ -215,7 +222,7 @@ export class BlockReader {
 
   /** Decodes a block out of `bytes`, which begin at `bytesOffset` of the file, and offers it to the cache, unless that has it. */
   keep(ordinal: number, bytes: Uint8Array, bytesOffset: number): Block {
-    const cached = this.isCached(ordinal) ? this.#cache?.get(this.#firstCacheKey + ordinal) : undefined;
+    const cached = this.#cache?.get(this.#firstCacheKey + ordinal);
     if (cached !== undefined) return cached;
     const block = this.decode(ordinal, bytes, bytesOffset);
     this.#cache?.set(this.#firstCacheKey + ordinal, block);
@@ -249,7 +256,9 @@ export class BlockReader {
   /** Decodes the blocks `[first, end)` of the whole file's bytes into the cache; nothing without one. */
   warm(bytes: Uint8Array, first: number, end: number): void {
     if (this.#cache === undefined) return;
-    for (let ordinal = first; ordinal < end; ordinal += 1) this.keep(ordinal, bytes, 0);
+    for (let ordinal = first; ordinal < end; ordinal += 1)
+      if (!this.isCached(ordinal))
+        this.#cache.set(this.#firstCacheKey + ordinal, this.decode(ordinal, bytes, 0));
   }
 
   /** Whoever tries again reads again. */
@@ -292,26 +301,14 @@ export class BlockReader {
     return this.decode(ordinal, bytes, this.#tail.index.offsetAt(ordinal));
   }
 
-  async #fetchJoined(ordinal: number): Promise<Block> {
+  async #fetchJoined(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
     const { index } = this.#tail;
-    this.#joined ??= new JoinedReads(index, this.readAheadBytesMax, (first, end) =>
-      this.read(first, end, undefined),
-    );
-    const { first, end, bytes } = await this.#joined.stretchWith(ordinal);
+    this.#joined ??= new JoinedReads(index, this.readAheadBytesMax, this.read.bind(this));
+    const { first, end, bytes } = await this.#joined.stretchWith(ordinal, signal);
     const offset = index.offsetAt(ordinal);
     if (end === first + 1) return this.decode(ordinal, bytes, offset);
     // A block that is not compressed would keep its neighbours alive.
     const start = offset - index.offsetAt(first);
     return this.decode(ordinal, copyBytes(bytes, start, start + index.endAt(ordinal) - offset), offset);
   }
-}
-
-/** Waits for `promise`, but no longer than until `signal` aborts. */
-function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
-  if (signal === undefined) return promise;
-  return new Promise((resolve, reject) => {
-    const onAbort = (): void => reject(abortedError(signal));
-    shared(signal).addEventListener('abort', onAbort, { once: true });
-    promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort));
-  });
 }

@@ -21,6 +21,8 @@ import type { Reading, Stretch } from './joined-reads.ts';
 
 /** The stretch of one cursor. */
 export class ReadAhead {
+  /** How much a growing stretch has at most, if that is less than the file allows. */
+  bytesMax: number = Number.POSITIVE_INFINITY;
   readonly #index: BlockIndex;
   readonly #blocks: BlockReader;
   /** The size of stretches that do not grow; 0 for those that do. */
@@ -100,6 +102,7 @@ export class ReadAhead {
   clear(): void {
     this.#hold(0, 0, EMPTY_BYTES);
     this.#next = undefined;
+    this.bytesMax = Number.POSITIVE_INFINITY;
   }
 
   /** Holds a stretch that others may have as well, and returns a block of it. */
@@ -166,6 +169,6 @@ export class ReadAhead {
 
   #nextWindowBytes(from: number | undefined): number {
     const wasLoaded = from !== undefined && from >= this.#first && from < this.#end;
-    return wasLoaded ? Math.min(2 * this.#windowBytes, this.#blocks.readAheadBytesMax) : 0;
+    return wasLoaded ? Math.min(2 * this.#windowBytes, this.#blocks.readAheadBytesMax, this.bytesMax) : 0;
   }
 }

@@ -213,8 +213,17 @@ export class SstCursor implements BlockCursor {
     return this.#showPicked(versions.pop());
   }
 
+  /** Lets stretches grow to so many bytes at most, until the cursor is released: for one of many that are merged. */
+  limitReadAhead(bytes: number): void {
+    this.#ahead.bytesMax = bytes;
+  }
+
   /** Gives the cursor back: it must not be used afterwards. What its positions showed stays valid. */
   release(): void {
+    // In the pool they would keep a block alive that no budget counts.
+    this.keyBytes = EMPTY_BYTES;
+    this.valueBytes = EMPTY_BYTES;
+    this.#wishKey = EMPTY_BYTES;
     this.#block = undefined;
     this.#ordinal = this.#firstBlock - 1;
     this.#waiting = false;
