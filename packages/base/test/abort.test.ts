@@ -1,5 +1,6 @@
+import { getEventListeners } from 'node:events';
 import { expect, test } from 'vitest';
-import { abortedError, throwIfAborted } from '../src/index.ts';
+import { abortedError, throwIfAborted, withEither } from '../src/index.ts';
 
 test('no signal and a quiet signal let the call go on', () => {
   expect(() => throwIfAborted()).not.toThrow();
@@ -16,3 +17,17 @@ test('an aborted signal throws, with its reason as the cause', () => {
 test('the error can be made without a signal', () => {
   expect(abortedError()).toMatchObject({ code: 'CLORTHO_ABORTED', cause: undefined });
 });
+
+test.each([0, 1])(
+  'one signal of two aborts with either, with its reason, and leaves no listener: %i',
+  async (which) => {
+    const both = [new AbortController(), new AbortController()] as const;
+    const reason = await withEither(both[0].signal, both[1].signal, async (either) => {
+      expect(either.aborted).toBe(false);
+      both[which]?.abort('why');
+      return either.reason as unknown;
+    });
+    expect(reason).toBe('why');
+    expect(both.flatMap(({ signal }) => getEventListeners(signal, 'abort'))).toEqual([]);
+  },
+);

@@ -31,6 +31,10 @@ it('a read is aborted while its file is being opened', async () => {
     (signal: AbortSignal) => store.getMany(['k', 'l'], { signal }),
     (signal: AbortSignal) => rowsOf(store.scan({ signal })),
     (signal: AbortSignal) => store.transact((tx) => tx.get('k', { signal })),
+    (signal: AbortSignal) => store.transact((tx) => tx.get('k'), { signal }),
+    (signal: AbortSignal) => store.transact((tx) => tx.getMany(['k']), { signal }),
+    (signal: AbortSignal) => store.transact((tx) => rowsOf(tx.scan()), { signal }),
+    (signal: AbortSignal) => store.warm({ signal }),
     (signal: AbortSignal) => store.history('k', { signal }).next(),
     (signal: AbortSignal) => store.put('k', 'w', { ifAbsent: true, signal }),
   ];

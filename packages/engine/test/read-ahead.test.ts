@@ -118,6 +118,45 @@ describe('a scan', () => {
     await store.close();
   });
 
+  it('that is never left leaves nothing there either', async () => {
+    const store = await open('memory:', { ...quiet, ...(await newScene()), cacheBytes: 0 });
+    const { signal } = new AbortController();
+    await store.scan({ signal }).next();
+    await expect.poll(() => getEventListeners(signal, 'abort')).toEqual([]);
+    await store.close();
+  });
+
+  it('of many runs reads the less ahead in each', async () => {
+    const backends = newBackends();
+    const [runs, rows] = [64, 40];
+    const options = {
+      ...quiet,
+      ...backends,
+      families: { default: { codec: 'none' } },
+      cacheBytes: MIB,
+    } as const;
+    const writer = await open('memory:', options);
+    const value = new Uint8Array(32 * KIB);
+    for (let run = 0; run < runs; run += 1)
+      await writer.write(
+        Array.from({ length: rows }, (_, row) => ({ type: 'put', key: keyOf(row * runs + run), value })),
+      );
+    await writer.close();
+    let most = 0;
+    const get: typeof backends.objects.get = (key, range) => {
+      most = Math.max(most, range?.length ?? 0);
+      return backends.objects.get(key, range);
+    };
+    const store = await open('memory:', {
+      ...options,
+      objects: { ...hookedObjects(backends.objects, () => undefined), get },
+    });
+    for await (const _ of store.scan().chunks());
+    expect(most).toBeGreaterThan(128 * KIB);
+    expect(most * runs).toBeLessThanOrEqual(16 * MIB);
+    await store.close();
+  });
+
   it('works without memory for blocks', async () => {
     const store = await open('memory:', { ...quiet, ...(await newScene()), cacheBytes: 0 });
     const { totals } = await store.stats();

@@ -197,3 +197,9 @@ describe('a cold read', () => {
     await store.close();
   });
 });
+
+it('getMany refuses an array with holes', async () => {
+  const store = await open('memory:');
+  await expect(store.getMany(new Array<string>(2))).rejects.toMatchObject({ code: 'CLORTHO_INVALID' });
+  await store.close();
+});

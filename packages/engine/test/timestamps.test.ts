@@ -1,4 +1,5 @@
 /** Families that forget timestamps: what is below the horizon becomes one time, and no answer above it changes. */
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
@@ -106,5 +107,69 @@ describe('forgetting timestamps', () => {
       const families = { f: { forgetTimestamps: true, ...f } };
       expect(await codeOf(() => open('memory:', { families }))).toBe('CLORTHO_INVALID');
     }
+  });
+});
+
+describe('a row whose timestamp was raised above all that a handle knows to have been written', () => {
+  it('is found by point reads that have to load it', async () => {
+    const backends = newBackends();
+    const other = await open('memory:', { ...external, ...backends });
+    await other.put('old', 'value', { timestamp: 10, family: 'f' });
+    const store = await open('memory:', { ...external, ...backends });
+    await store.put('new', 'x', { timestamp: 20, family: 'f' });
+    await other.truncateHistory(20);
+    await other.compact();
+    for (let read = 0; read < 3; read += 1) {
+      await store.getMany([], { atLeast: 'latest' });
+      expect(text(await store.get('old', { family: 'f' }))).toBe('value');
+    }
+    await Promise.all([store.close(), other.close()]);
+  });
+
+  const step = fc.record({
+    handle: fc.nat(1),
+    kind: fc.constantFrom('put', 'put', 'del', 'forget'),
+    key: fc.constantFrom('a', 'b', 'c', 'd'),
+  });
+
+  it('is found at every time that is left, whoever writes and merges', async () => {
+    const property = fc.asyncProperty(
+      fc.array(step, { minLength: 4, maxLength: 16 }),
+      fc.constantFrom(0, 2 ** 20),
+      async (steps, cacheBytes) => {
+        const options = { ...external, ...newBackends(), cacheBytes };
+        const stores = [await open('memory:', options), await open('memory:', options)];
+        /** What the store had at each time from the horizon on. */
+        let states: [asOf: number, rows: Record<string, string | undefined>][] = [];
+        for (const [index, { handle, kind, key }] of steps.entries()) {
+          const store = stores[handle] as Store;
+          const timestamp = 10 * (index + 1);
+          const value = kind === 'del' ? undefined : `${index}`;
+          await store.write(
+            [
+              value === undefined
+                ? { type: 'del', key, family: 'f' }
+                : { type: 'put', key, value, family: 'f' },
+            ],
+            { timestamp },
+          );
+          states.push([timestamp, { ...states.at(-1)?.[1], [key]: value }]);
+          if (kind === 'forget') {
+            await store.truncateHistory(timestamp);
+            await store.compact();
+            states = states.slice(-1);
+          }
+          for (const reader of stores) {
+            await reader.getMany([], { atLeast: 'latest' });
+            for (const [asOf, rows] of states) {
+              const values = await reader.getMany(Object.keys(rows), { family: 'f', asOf });
+              expect(values.map(text)).toEqual(Object.values(rows));
+            }
+          }
+        }
+        await Promise.all(stores.map((store) => store.close()));
+      },
+    );
+    await fc.assert(property, { numRuns: 60 });
   });
 });

@@ -2,9 +2,24 @@
 import { systemClock } from '@clortho/base';
 import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { type OpenOptions, open, type ScanOptions, type ScanRow, type Store } from '../src/index.ts';
-import { rowsOf, text } from './support/answers.ts';
-import { type Backends, hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
+import {
+  type HistoryEntry,
+  type OpenOptions,
+  open,
+  type ScanOptions,
+  type ScanRow,
+  type Store,
+  type StoreEvent,
+} from '../src/index.ts';
+import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
+import {
+  type Backends,
+  hookedObjects,
+  hookedRegisters,
+  newBackends,
+  newGate,
+  objectKeys,
+} from './support/backends.ts';
 import { countTurns } from './support/turns.ts';
 
 const KEYS = 400;
@@ -219,6 +234,46 @@ describe('a scan whose files vanish', () => {
     await Promise.all([writer.close(), reader.close()]);
   });
 
+  it('fails rather than leave out rows that have expired since, on a shard whose time was closed far ahead', async () => {
+    const clock = virtualClock({ epochMicros: EPOCH_MICROS });
+    const lagging: OpenOptions = { ...options, ...newBackends(), clock, time: 'external', shards: ['m'] };
+    const [family, later] = ['brief', 5000 * TTL_MS];
+    const writer = await open('memory:', lagging);
+    const put = (number: number) => ({ type: 'put', key: keyOf(number), value: 'v', family }) as const;
+    await writer.write(
+      Array.from({ length: KEYS }, (_, number) => put(number)),
+      { timestamp: 1 },
+    );
+    await writer.put('z', 'the other shard goes on', { family, timestamp: later });
+    await writer.get(keyOf(0), { family, asOf: later });
+    const reader = await open('memory:', lagging);
+    const scan = reader.scan({ family, prefix: 'key' });
+    await scan.next();
+    await writer.put('b', 'x', { family, timestamp: later + 1 });
+    await writer.truncateHistory(later);
+    await writer.compact();
+    await collect(writer, clock);
+    expect(await codeOf(() => scan)).toBe('CLORTHO_HISTORY_TRUNCATED');
+    await Promise.all([writer.close(), reader.close()]);
+  });
+
+  it('of a snapshot that was closed says that, and does not call the store corrupt', async () => {
+    const { clock, backends, writer } = await newWriter(2 ** 24);
+    // Nothing is loaded ahead at the end of a shard.
+    await writer.splitShard(0, keyOf(1));
+    await writer.compact();
+    const reader = await open('memory:', { ...options, ...backends, clock });
+    const snapshot = await reader.snapshot();
+    const chunks = snapshot.scan().chunks();
+    await chunks.next();
+    await snapshot.close();
+    await writer.write([{ type: 'deleteRange', start: keyOf(0), end: keyOf(KEYS) }]);
+    await writer.compact();
+    await collect(writer, clock);
+    expect(await codeOf(() => chunks)).toBe('CLORTHO_CLOSED');
+    await Promise.all([writer.close(), reader.close()]);
+  });
+
   it('has to look again: what it began with is gone', async () => {
     const world = await newWorld();
     const { reader } = world;
@@ -230,6 +285,78 @@ describe('a scan whose files vanish', () => {
     expect((await reader.stats()).registers.reads).toBeGreaterThan(read);
     await world.close();
   });
+});
+
+describe('a history that has handed out its first version', () => {
+  const VERSIONS = 12;
+  const numbersOf = async (history: AsyncIterable<HistoryEntry>): Promise<number[]> =>
+    (await versionsOf(history)).map((version) => Number(version.split(':')[1]));
+
+  /** Most versions lie in one file, and are loaded page by page. */
+  async function newVersions(): ReturnType<typeof newWriter> {
+    const scene = await newWriter(2 ** 24);
+    for (let version = 0; version < VERSIONS; version += 1)
+      await scene.writer.put('k', `${version}`.padEnd(600_000));
+    await scene.writer.compact();
+    return scene;
+  }
+
+  it('goes on below its last one after a block came damaged', async () => {
+    const { clock, backends, writer } = await newVersions();
+    let isDamaging = false;
+    const get: Backends['objects']['get'] = async (key, range) => {
+      const bytes = await backends.objects.get(key, range);
+      if (!isDamaging) return bytes;
+      isDamaging = false;
+      return bytes.map((byte) => byte ^ 1);
+    };
+    const objects = { ...hookedObjects(backends.objects, () => undefined), get };
+    const reader = await open('memory:', { ...options, ...backends, objects, clock });
+    const history = reader.history('k');
+    await history.next();
+    isDamaging = true;
+    expect(await numbersOf(history)).toEqual([10, 9, 8, 7, 6, 5, 4, 3, 2, 1, 0]);
+    expect(isDamaging).toBe(false);
+    await Promise.all([writer.close(), reader.close()]);
+  });
+
+  it.each([
+    [{}, 'none'],
+    [{ from: 0 }, 'CLORTHO_HISTORY_TRUNCATED'],
+  ])('ends at a horizon that has passed it, or fails if it was asked for more: %o', async (span, code) => {
+    const { clock, backends, writer } = await newVersions();
+    const reader = await open('memory:', { ...options, ...backends, clock });
+    const history = reader.history('k', span);
+    await history.next();
+    await clock.advance(1000);
+    await writer.truncateHistory(clock.now());
+    await collect(writer, clock);
+    const { reads } = (await reader.stats()).registers;
+    expect(await codeOf(() => history)).toBe(code);
+    expect((await reader.stats()).registers.reads).toBeGreaterThan(reads);
+    await Promise.all([writer.close(), reader.close()]);
+  });
+});
+
+it.each([
+  ['a snapshot', async (store: Store) => (await store.snapshot()).get(keyOf(0))],
+  ['a merge', (store: Store) => store.compact()],
+])('an object that is lost is told once, also where %s finds that', async (_, read) => {
+  const { clock, backends, writer } = await newWriter();
+  const lost = await objectKeys(backends.objects, 'sst/');
+  await writer.write([1, KEYS - 1].map((number) => ({ type: 'put', key: keyOf(number), value: 'new' })));
+  await writer.close();
+  await backends.objects.delete(lost.slice(0, 1));
+  const events: StoreEvent[] = [];
+  const store = await open('memory:', {
+    ...options,
+    ...backends,
+    clock,
+    onEvent: (event) => events.push(event),
+  });
+  for (let time = 0; time < 2; time += 1) expect(await codeOf(() => read(store))).toBe('CLORTHO_CORRUPT');
+  expect(events).toMatchObject([{ type: 'objectLost', object: lost[0] }]);
+  await store.close();
 });
 
 it('a scan that memory answers lets the event loop turn', async () => {

@@ -7,11 +7,16 @@
  * - A task that was taken is answered: by its thread, or by a rejection. Whoever waits behind a thread that died is not forgotten, as long as
  *   `onDeath` ends these threads where they are stuck.
  */
+import { systemClock } from '@clortho/base';
 import type { Piscina, TaskQueue } from 'piscina';
 import type { WorkerOutcome, WorkerTask } from './wire.ts';
 
 /** A thread ends after so long without a merge. */
 export const IDLE_MS = 30_000;
+
+/** A thread that still loads is waited for so long before it is ended, and looked at so often. */
+const LOAD_MS_MAX = 2000;
+const LOOK_MS = 5;
 
 type Task = Parameters<TaskQueue['push']>[0];
 
@@ -162,8 +167,13 @@ export class MergeThreads {
   }
 
   /** Ends the threads; what waits is rejected. */
-  end(): Promise<void> {
-    return this.#pool.destroy();
+  async end(): Promise<void> {
+    const isLoading = (): boolean =>
+      this.#pool.threads.length > this.#up.filter(({ destroyed }) => !destroyed).length;
+    // The files of the modules that it is reading would stay open for as long as the process lives.
+    for (let waited = 0; waited < LOAD_MS_MAX && isLoading(); waited += LOOK_MS)
+      await systemClock.sleep(LOOK_MS);
+    await this.#pool.destroy();
   }
 }
 

@@ -14,12 +14,14 @@ const SCRIPT = `(async () => {
     return ms;
   };
   const loadedMs = await endAfter((task) => task);
+  const openFiles = () => (process.platform === 'win32' ? 0 : require('node:fs').readdirSync('/dev/fd').length);
+  const before = openFiles();
   for (let share = 0.6; share < 1; share += 0.04)
     await endAfter((task) => Promise.race([task, new Promise((resolve) => setTimeout(resolve, share * loadedMs))]));
-  console.log('alive');
+  console.log('alive', Math.max(0, openFiles() - before));
 })()`;
 
-it('a thread that is ended while it loads does not take the process along', {
+it('a thread that is ended while it loads does not take the process along, and leaves no file open', {
   timeout: 180_000,
 }, async () => {
   // The moment is hit by chance only; that an ES module is required shows every time.
@@ -29,5 +31,5 @@ it('a thread that is ended while it loads does not take the process along', {
     SCRIPT,
   ]);
   expect(stderr).not.toMatch(/require\(\)/);
-  expect(stdout).toBe('alive\n');
+  expect(stdout).toBe('alive 0\n');
 });

@@ -188,6 +188,8 @@ export class Lookup {
       }
       if (this.#tiersLeft === 0) return undefined;
       this.#tiersLeft -= 1;
+      // In base a row may have a later timestamp than it was written at, where timestamps are forgotten.
+      this.#latest = time.asOf;
       this.#next = 0;
       this.#sorted = false;
       if (this.#tiersLeft === 1) this.#enterCurrent(files.current);

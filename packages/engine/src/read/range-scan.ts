@@ -38,7 +38,7 @@ import { matchingRows } from './matching-rows.ts';
 import { ReadTime } from './read-time.ts';
 import { HIDDEN_KEYS_MAX, ShardScan } from './scan-shard.ts';
 import { ShardRange } from './shard-cursor.ts';
-import { checkHorizon, latestTime, nowOf, pastTime, timeOf } from './time-of-read.ts';
+import { checkHorizon, latestTime, mayExpire, nowOf, pastTime, timeOf } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 
 /** The keys and values of a chunk take about as much at most, unless a single row takes more. */
@@ -376,6 +376,8 @@ export class RangeScan {
     const settled = timestamp ?? settledTimestamp((first.shards[origin] as ShardState).head);
     const { expiryAt } = this.#firstTimeOf(origin);
     const state = view.shards[position] as ShardState;
+    // Rows that have expired since may be gone, though the time that is settled is not.
+    if (mayExpire(this.#family) && state.head.upper > expiryAt) checkHorizon(state, this.#family, expiryAt);
     // Where nothing was committed since, the newest state is what was asked for, however much of the history went meanwhile.
     const isNewest = timestamp === undefined && state.head.upper <= settled;
     const { asOf, latest } = isNewest ? latestTime(state, expiryAt) : pastTime(state, this.#family, settled);

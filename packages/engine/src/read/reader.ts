@@ -251,7 +251,9 @@ export class Reader {
     const turn = turns.wait(keys.length);
     if (turn !== undefined || keys.length > KEYS_AT_ONCE_MAX)
       return this.#loadMany(new KeyList(keys), family, ownedRead(options), turn);
-    const all = keys.map((key) => keyBytes(key));
+    const all = new Array<Uint8Array>(keys.length);
+    // Not `map`, which passes over holes.
+    for (let at = 0; at < keys.length; at += 1) all[at] = keyBytes(keys[at] as Bytes);
     const start = this.#startNow(options, all);
     if (start === undefined) return this.#loadMany(new KeyList(all), family, ownedRead(options));
     const values = new Array<OwnBytes | undefined>(all.length);

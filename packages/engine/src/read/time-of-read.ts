@@ -53,9 +53,13 @@ function newestReadable(view: StoreView, time: TimeMode, clock: Clock): number {
 }
 
 /** Returns the moment by which rows of a family have expired or not; 0 where the last commit decides. One read has one such moment. */
-export function nowOf({ record }: Family, time: TimeMode, clock: Clock): number {
-  const mayExpire = record.ttlMs !== 0 || record.filter !== undefined;
-  return mayExpire && time === 'clock' ? clock.now() : 0;
+export function nowOf(family: Family, time: TimeMode, clock: Clock): number {
+  return mayExpire(family) && time === 'clock' ? clock.now() : 0;
+}
+
+/** Tells whether rows of a family end as time passes. */
+export function mayExpire({ record }: Family): boolean {
+  return record.ttlMs !== 0 || record.filter !== undefined;
 }
 
 /** Returns the time of a read of the newest state of a shard; for `now` see {@link nowOf}. */

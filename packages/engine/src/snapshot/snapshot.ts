@@ -88,9 +88,10 @@ export class Snapshot {
           throw new ClorthoError('CLORTHO_INVALID', `asOf lies beyond the snapshot: ${facts}`);
         },
         replace: async (lost) => {
-          session.assertValid();
+          this.#check(undefined);
           // This machine may have slept through its lease, which its clock need not show.
           await session.renew();
+          this.#check(undefined);
           context.reader.tables.tellLost(lost);
           throw lost;
         },

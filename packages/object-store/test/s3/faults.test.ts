@@ -203,3 +203,18 @@ test('an error that breaks off after its status is no error of the caller', asyn
   await store.close();
   await proxy.close();
 });
+
+test('a request that waits to be repeated ends when the store is closed', async () => {
+  let sleeps = 0;
+  // A wait that nothing but its signal ends.
+  const sleep = (_: number, signal?: AbortSignal): Promise<void> => {
+    sleeps += 1;
+    return systemClock.sleep(10 * MINUTE_MS, signal);
+  };
+  const { server, store } = await testBucket({ clock: { ...systemClock, sleep } });
+  failFirst(server, 'GetObject', [SLOW_DOWN]);
+  const failed = failure(store.get('k'), 'CLORTHO_CLOSED');
+  await expect.poll(() => sleeps).toBeGreaterThan(0);
+  await store.close();
+  await failed;
+});

@@ -37,6 +37,13 @@ it('a cursor that is released twice serves one read at a time', async () => {
   expect(found.map((row) => row?.timestamp)).toEqual([5, 1500]);
 });
 
+it('a cursor that is released keeps no block alive', async () => {
+  const cursor = Sst.openBytes(bytes).cursor();
+  expect(cursor.seek(keyOf(5))).toBe(ROW);
+  cursor.release();
+  expect([cursor.keyBytes.length, cursor.valueBytes.length]).toEqual([0, 0]);
+});
+
 it('a row of `get` stays when the key that was asked for changes', async () => {
   const key = keyOf(7);
   const row = await Sst.openBytes(bytes).get(key);
