@@ -15,11 +15,12 @@ import { newBackends } from './support/backends.ts';
 const MIB = 1024 * 1024;
 /** Microseconds: a time to live of a millisecond outlasts two versions. */
 const STEP = 400;
+const SMALL = 4;
 const options: OpenOptions = { time: 'external', compaction: 'manual', tuning: { threads: 0 } };
 
 type Kind = 'put' | 'merge' | 'del' | 'deleteRange';
 
-/** Returns a store in which `k` has a version of each kind, one step after the other; puts are filled up to `bytes`. */
+/** Returns a store in which `k` has a version of each kind, one step after the other; values and operands are filled up to `bytes`. */
 async function storeOf(
   family: FamilyOptions,
   kinds: readonly Kind[],
@@ -31,7 +32,7 @@ async function storeOf(
   for (const [index, type] of kinds.entries()) {
     const operations: Record<Kind, Operation> = {
       put: { type: 'put', key: 'k', value: `${index},`.padStart(bytes) },
-      merge: { type: 'merge', key: 'k', value: `${index},` },
+      merge: { type: 'merge', key: 'k', value: `${index},`.padStart(bytes) },
       del: { type: 'del', key: 'k' },
       deleteRange: { type: 'deleteRange', start: 'a', end: 'z' },
     };
@@ -42,16 +43,20 @@ async function storeOf(
   return store;
 }
 
-async function listOf(store: Store, span: HistoryOptions): Promise<string[]> {
-  const listed: string[] = [];
+/** Returns the versions with how many operands each value has and its last one, or the code of an error. */
+async function listOf(store: Store, span: HistoryOptions, bytes: number): Promise<[number, string][]> {
+  const listed: [number, string][] = [];
   const code = await codeOf(async () => {
     for await (const { timestamp, value } of store.history('k', span))
-      listed.push(`${timestamp}:${text(value?.subarray(-99))?.trim() ?? 'del'}`);
+      listed.push([
+        timestamp,
+        value === undefined ? 'del' : `${value.length / bytes} ${text(value.subarray(-SMALL))}`,
+      ]);
   });
-  return [...listed, code];
+  return code === 'none' ? listed : [[-1, code]];
 }
 
-it('lists of large values what it lists of small ones, wherever its pages end', {
+it('lists of large values what it lists of small ones, wherever its pages end, and of a span what the whole has', {
   timeout: 120_000,
 }, async () => {
   const kinds = fc.array(fc.constantFrom<Kind>('put', 'put', 'put', 'merge', 'del', 'deleteRange'), {
@@ -73,9 +78,19 @@ it('lists of large values what it lists of small ones, wherever its pages end', 
     fc.constantFrom(MIB / 2, MIB),
     async (rules, all, merged, horizon, asked, bytes) => {
       const [small, large] = (await Promise.all(
-        [0, bytes].map((size) => storeOf({ ...rules, merge: 'append' }, all, merged, horizon / 5, size)),
+        [SMALL, bytes].map((size) => storeOf({ ...rules, merge: 'append' }, all, merged, horizon / 5, size)),
       )) as [Store, Store];
-      for (const span of [{}, ...asked]) expect(await listOf(large, span)).toEqual(await listOf(small, span));
+      const whole = await listOf(small, {}, SMALL);
+      for (const span of [{}, ...asked] as { from?: number; to?: number }[]) {
+        const listed = await listOf(small, span, SMALL);
+        expect(await listOf(large, span, bytes)).toEqual(listed);
+        if (listed[0]?.[0] === -1) continue;
+        const { from = 0, to = Number.POSITIVE_INFINITY } = span;
+        expect(whole).toEqual(expect.arrayContaining(listed));
+        // Below the horizon, a span that ends there lists nothing.
+        if (span.from !== undefined)
+          expect(listed).toEqual(expect.arrayContaining(whole.filter(([at]) => at >= from && at < to)));
+      }
       await Promise.all([small.close(), large.close()]);
     },
   );
@@ -97,5 +112,11 @@ it.each<[string, HistoryOptions, number]>([
   expect((await history.next()).value).toMatchObject({ timestamp });
   expect((await store.stats()).objects.bytesGot).toBeLessThan(3 * MIB);
   await history.return(undefined);
+  await store.close();
+});
+
+it('reads as far as the value that a delete at the very beginning of the span has ended', async () => {
+  const store = await storeOf({}, ['put', 'del', 'put'], -1, 0, SMALL);
+  expect(await listOf(store, { from: 2 * STEP, to: 3 * STEP }, SMALL)).toEqual([[2 * STEP, 'del']]);
   await store.close();
 });
