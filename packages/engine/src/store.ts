@@ -515,7 +515,9 @@ export class Store {
     // What is verified is the object store, not what this process keeps of it.
     const tables = this.#tablesOver(new StoredFiles({ objects: manifest.objects, store: record.id }));
     const context = { manifest, keeper, catalog, tables, store: record.id };
-    return this.#untilClosed(options.signal, (signal) => verifyStore(context, { ...options, signal }));
+    return this.#untilClosed(options.signal, (signal) =>
+      abortable(verifyStore(context, { onProgress: options.onProgress, signal }), signal),
+    );
   }
 
   /**

@@ -96,6 +96,20 @@ describe.each([false, true])('with a cache on disk: %s', (hasDisk) => {
   });
 });
 
+it('a read that is given up at whatever moment leaves no request running', async () => {
+  const { store, signals } = await newScene(false);
+  for (let steps = 0; steps < 40; steps += 1) {
+    const stop = new AbortController();
+    const code = codeOf(() => store.get(keyOf(1000), { signal: stop.signal }));
+    for (let step = 0; step < steps; step += 1) await Promise.resolve();
+    stop.abort();
+    expect(await code).toBe('CLORTHO_ABORTED');
+    await new Promise(setImmediate);
+  }
+  expect(signals.length).toBeGreaterThan(0);
+  expect(signals.filter((signal) => signal?.aborted !== true)).toEqual([]);
+});
+
 it('a read that goes on when the store is closed asks for nothing more', async () => {
   const { store, signals, letGo } = await newScene(false);
   const keys = Array.from({ length: 3000 }, (_, index) => keyOf(index < 1500 ? 1000 : 1900));

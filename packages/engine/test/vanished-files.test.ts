@@ -320,22 +320,22 @@ describe('a history that has handed out its first version', () => {
     await Promise.all([writer.close(), reader.close()]);
   });
 
-  it.each([
-    [{}, 'none'],
-    [{ from: 0 }, 'CLORTHO_HISTORY_TRUNCATED'],
-  ])('ends at a horizon that has passed it, or fails if it was asked for more: %o', async (span, code) => {
-    const { clock, backends, writer } = await newVersions();
-    const reader = await open('memory:', { ...options, ...backends, clock });
-    const history = reader.history('k', span);
-    await history.next();
-    await clock.advance(1000);
-    await writer.truncateHistory(clock.now());
-    await collect(writer, clock);
-    const { reads } = (await reader.stats()).registers;
-    expect(await codeOf(() => history)).toBe(code);
-    expect((await reader.stats()).registers.reads).toBeGreaterThan(reads);
-    await Promise.all([writer.close(), reader.close()]);
-  });
+  it.each([{}, { from: 0 }])(
+    'fails rather than end early where the horizon has passed it: %o',
+    async (span) => {
+      const { clock, backends, writer } = await newVersions();
+      const reader = await open('memory:', { ...options, ...backends, clock });
+      const history = reader.history('k', span);
+      await history.next();
+      await clock.advance(1000);
+      await writer.truncateHistory(clock.now());
+      await collect(writer, clock);
+      const { reads } = (await reader.stats()).registers;
+      expect(await codeOf(() => history)).toBe('CLORTHO_HISTORY_TRUNCATED');
+      expect((await reader.stats()).registers.reads).toBeGreaterThan(reads);
+      await Promise.all([writer.close(), reader.close()]);
+    },
+  );
 });
 
 it.each([

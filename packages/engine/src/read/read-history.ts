@@ -11,10 +11,12 @@
  *     pages      [listed  listed     ·  ]
  *                                [listed  listed  listed]
  */
-import { abortable, equalBytes, type Hash64, hashBytes } from '@clortho/base';
+import { abortable, ClorthoError, equalBytes, type Hash64, hashBytes } from '@clortho/base';
 import { historyOf, historyWithNewest, VersionGroup, type VersionRules } from '@clortho/compaction';
+import { horizonOf, type ShardState } from '@clortho/manifest';
 import { BLOCKED, MERGE, MergingCursor, NEVER, ROW, type SstCursor } from '@clortho/sst';
 import type { HistoryEntry, OwnBytes } from '../api.ts';
+import type { Family } from '../catalog/family.ts';
 import { holdsKey } from './file-bounds.ts';
 import type { LookupTarget } from './lookup.ts';
 import { loadRangeDeletes } from './range-deletes.ts';
@@ -55,6 +57,21 @@ export async function* readHistory(
   } finally {
     for (const cursor of cursors) cursor.release();
   }
+}
+
+/**
+ * Returns normally if a history that was begun in one state, and lists all that is kept, can go on in a later one.
+ *
+ * @throws {ClorthoError} `CLORTHO_HISTORY_TRUNCATED` if its oldest versions may be gone: below the horizon, or not among the newest any more.
+ */
+export function checkStillKept({ record }: Family, first: ShardState, later: ShardState): void {
+  const horizon = horizonOf(later.head, record.number);
+  const mayBeOutnumbered = record.keepVersions > 0 && later.head.upper > first.head.upper;
+  if (horizon <= horizonOf(first.head, record.number) && !mayBeOutnumbered) return;
+  throw new ClorthoError(
+    'CLORTHO_HISTORY_TRUNCATED',
+    `history was truncated while it was read, read it again or from a snapshot: family=${record.name} horizon=${horizon}`,
+  );
 }
 
 async function cursorsFor(

@@ -52,7 +52,7 @@ import { Lookup, LookupTarget } from './lookup.ts';
 import { GETS_IN_FLIGHT_MAX, Lookups } from './lookups.ts';
 import { INDEXED, PlainLookup } from './plain-lookup.ts';
 import { isWorthAnother, RangeScan, type ScanStart } from './range-scan.ts';
-import { readHistory } from './read-history.ts';
+import { checkStillKept, readHistory } from './read-history.ts';
 import type { ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
@@ -283,8 +283,9 @@ export class Reader {
     let view = await this.#viewFor(options);
     let below = NEVER;
     for (let restarts = 0; ; restarts += 1) {
+      const state = stateOf(view, key);
       try {
-        for await (const entry of this.#historyIn(view, family, key, options, below)) {
+        for await (const entry of this.#historyIn(state, family, key, options, below)) {
           const others = this.#context.turns.goOn(1);
           if (others !== undefined) await abortable(others, options.signal);
           check(options.signal);
@@ -295,19 +296,19 @@ export class Reader {
         return;
       } catch (error) {
         view = await this.#viewAfter(error, view, restarts, options.signal);
+        if (below !== NEVER && options.from === undefined) checkStillKept(family, state, stateOf(view, key));
       }
     }
   }
 
-  /** Yields the versions below a timestamp that a view has. */
+  /** Yields the versions below a timestamp that a shard has. */
   #historyIn(
-    view: StoreView,
+    state: ShardState,
     family: Family,
     key: Uint8Array,
     options: HistoryOptions,
     below: number,
   ): AsyncGenerator<HistoryEntry> {
-    const state = stateOf(view, key);
     const horizon = horizonOf(state.head, family.record.number);
     const last = options.from === undefined ? horizon : timestampOf(options.from, 'from');
     if (last < horizon) throw truncated(family, 'from', last, horizon);

@@ -88,6 +88,7 @@ export async function warmRange(
         const file = todo[index] as FileEntry;
         throwIfAborted(signal);
         const brought = await (onDisk ? bringToDisk(file) : bringToMemory(file));
+        throwIfAborted(signal);
         bytes += brought;
         done.add(file.id);
         onProgress?.({ files: done.size, filesTotal, bytes });

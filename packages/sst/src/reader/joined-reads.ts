@@ -8,7 +8,7 @@
  * - A read ends when all who asked for its blocks have given up, and no sooner.
  * - Damage to one block is no error for who wants another.
  */
-import { Flight, isClorthoError } from '@clortho/base';
+import { abortedError, Flight, isClorthoError } from '@clortho/base';
 import type { BlockIndex } from '../block-index/block-index.ts';
 
 /** The blocks `[first, end)` as they are stored. */
@@ -28,17 +28,12 @@ export interface Reading {
 /** Reads the blocks `[first, end)`. */
 type Read = (first: number, end: number, signal: AbortSignal | undefined) => Promise<Uint8Array>;
 
-/** The read of the blocks `[first, end)`. */
-interface Joined {
-  readonly first: number;
-  readonly end: number;
-  readonly flight: Flight<Uint8Array>;
-}
-
-/** The blocks of one moment, with whether whoever asked for each may give up; and their reads, once it is over. */
-interface Moment {
-  readonly asked: Map<number, boolean>;
-  readonly reads: Promise<Map<number, Joined>>;
+/** Who wants a block. */
+interface Asker {
+  readonly ordinal: number;
+  readonly signal: AbortSignal | undefined;
+  /** Once the moment is over, unless the asker had given up by then. */
+  reading?: Reading;
 }
 
 /** Whoever wants the first block waits for the last: so much takes a fifth as long as a request to S3 does without any bytes. */
@@ -49,7 +44,8 @@ export class JoinedReads {
   readonly #index: BlockIndex;
   readonly #bytesMax: number;
   readonly #read: Read;
-  #moment: Moment | undefined;
+  /** Those of this moment, and when their reads have begun. */
+  #moment: { readonly askers: Asker[]; readonly begun: Promise<void> } | undefined;
 
   /** Joins calls of `read`, as far as they stay within `bytesMax`. */
   constructor(index: BlockIndex, bytesMax: number, read: Read) {
@@ -63,15 +59,16 @@ export class JoinedReads {
     // A damaged part of the index throws here, for whoever needs it alone.
     this.#index.partitionOf(ordinal);
     if (this.#moment === undefined) {
-      const asked = new Map<number, boolean>();
-      this.#moment = { asked, reads: Promise.resolve(asked).then((all) => this.#begin(all)) };
+      const askers: Asker[] = [];
+      this.#moment = { askers, begun: Promise.resolve(askers).then((all) => this.#begin(all)) };
     }
-    const { asked, reads } = this.#moment;
-    asked.set(ordinal, signal !== undefined);
-    // All of a moment join one right after the other: none of them can give up in between.
-    const { first, end, flight } = (await reads).get(ordinal) as Joined;
+    const asker: Asker = { ordinal, signal };
+    this.#moment.askers.push(asker);
+    await this.#moment.begun;
+    if (asker.reading === undefined) throw abortedError(signal);
+    const { first, end, bytes } = asker.reading;
     try {
-      return { first, end, bytes: await flight.join(signal) };
+      return { first, end, bytes: await bytes };
     } catch (error) {
       if (end === first + 1 || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
       // A file that is too short may be whole where it matters; one that is gone is not.
@@ -80,18 +77,24 @@ export class JoinedReads {
     }
   }
 
-  #begin(asked: ReadonlyMap<number, boolean>): Map<number, Joined> {
+  #begin(all: readonly Asker[]): void {
     this.#moment = undefined;
-    const reads = new Map<number, Joined>();
-    for (const first of Uint32Array.from(asked.keys()).sort()) {
-      if (reads.has(first)) continue;
+    const askers = all
+      .filter(({ signal }) => signal?.aborted !== true)
+      .sort((left, right) => left.ordinal - right.ordinal);
+    for (let at = 0; at < askers.length; ) {
+      const { ordinal: first, signal } = askers[at] as Asker;
       const stop = this.#index.offsetAt(first) + this.#bytesMax;
+      const from = at;
       let end = first + 1;
-      while (asked.has(end) && this.#index.endAt(end) <= stop) end += 1;
-      const flight = new Flight(asked.get(first) === true, (signal) => this.#read(first, end, signal));
-      const read = { first, end, flight };
-      for (let ordinal = first; ordinal < end; ordinal += 1) reads.set(ordinal, read);
+      for (; at < askers.length; at += 1) {
+        const { ordinal } = askers[at] as Asker;
+        if (ordinal > end || (ordinal === end && this.#index.endAt(end) > stop)) break;
+        end = ordinal + 1;
+      }
+      const flight = new Flight(signal !== undefined, (wanted) => this.#read(first, end, wanted));
+      for (const asker of askers.slice(from, at))
+        asker.reading = { first, end, bytes: flight.join(asker.signal) };
     }
-    return reads;
   }
 }
