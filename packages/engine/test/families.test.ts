@@ -1,7 +1,13 @@
 /** Column families: creation, merge operators, lifetimes, logs. */
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { type CollectorDefinition, type MergeOperator, type OpenOptions, open } from '../src/index.ts';
+import {
+  type CollectorDefinition,
+  type FamilyOptions,
+  type MergeOperator,
+  type OpenOptions,
+  open,
+} from '../src/index.ts';
 import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
 import { contentsOf, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
@@ -347,5 +353,28 @@ describe('a log family', () => {
     expect(await rowsOf(log.scan())).toEqual(['e0=20', 'e1=17', 'e2=18', 'e3=19']);
     expect(await versionsOf(log.history('e3'))).toContain('19000:19');
     await store.close();
+  });
+});
+
+describe('what a family remembers of its functions', () => {
+  it('cannot be taken for a built-in operator', async () => {
+    const families = { f: { merge: { ...longest, name: 'sum' } } };
+    expect(await codeOf(() => open('memory:', { families }))).toBe('CLORTHO_INVALID');
+  });
+
+  it('tells one column of a statistic from another, in whatever order it is declared', async () => {
+    const backends = newBackends();
+    const opening = (statistic: NonNullable<FamilyOptions['statistics']>[number]): Promise<string> =>
+      codeOf(async () =>
+        (
+          await open('memory:', { ...quiet, ...backends, families: { f: { statistics: [statistic] } } })
+        ).close(),
+      );
+    expect([
+      await opening({ type: 'minMax', name: 'c', column: { type: 'uint8', offset: 0 } }),
+      await opening({ column: { offset: 0, type: 'uint8' }, name: 'c', type: 'minMax' }),
+      await opening({ type: 'minMax', name: 'c', column: { type: 'uint8', offset: 1 } }),
+      await opening({ type: 'bloom', name: 'c', column: { type: 'bytes', offset: 0, length: 1 } }),
+    ]).toEqual(['none', 'none', 'CLORTHO_INVALID', 'CLORTHO_INVALID']);
   });
 });

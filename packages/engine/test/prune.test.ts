@@ -1,4 +1,5 @@
 /** Pruned scans: what they skip, and that skipping never changes an answer. */
+import { minMax } from '@clortho/sst';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -190,4 +191,35 @@ describe('a pruned scan', () => {
       { numRuns: 50 },
     );
   });
+});
+
+it.each(['kv', 'log'] as const)(
+  'a statistic of timestamps skips no row of a commit, which stores none: %s',
+  async (kind) => {
+    const families = { default: { kind, statistics: [minMax('time', (row) => row.timestamp)] } };
+    const store = await open('memory:', { ...options, families });
+    await store.put('k', 'v', { timestamp: 50 });
+    const prune = {
+      mayMatch: ({ time }: Statistics) => time === undefined || (time as MinMax).max >= 50,
+      where: () => true,
+    };
+    expect(await collect(store.scan({ prune }))).toEqual(['k=v@50']);
+    await store.compact();
+    expect(await collect(store.scan({ prune }))).toEqual(['k=v@50']);
+    expect((await store.verify()).findings).toEqual([]);
+    await store.close();
+  },
+);
+
+it('a statistic that cannot be decoded skips nothing', async () => {
+  const decode = (): never => {
+    throw new Error('not understood');
+  };
+  const families = {
+    default: { statistics: [{ ...minMax('first', { type: 'uint8', offset: 0 }), decode }] },
+  };
+  const store = await open('memory:', { ...options, families });
+  await store.put('k', 'v', { timestamp: 1 });
+  expect(await collect(store.scan({ prune: between(0, 255) }))).toEqual(['k=v@1']);
+  await store.close();
 });

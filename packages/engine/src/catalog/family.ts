@@ -4,6 +4,7 @@
  * Invariants:
  * - A function is bound only if its name and version are the remembered ones.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { ClorthoError, encodeUtf8 } from '@clortho/base';
 import {
   type CollectorReference,
@@ -82,6 +83,16 @@ export async function newFamilyRecord(
   const codec = oneOf(options.codec ?? 'lz4', CODECS, 'codec');
   const { operator, filter, collectors } = await loadFunctions(options);
   checkTogether(kind, options);
+  // A handle without functions knows a built-in operator by its name alone.
+  if (
+    operator !== undefined &&
+    BUILT_IN_OPERATORS.has(operator.name) &&
+    operator !== (await loadOperator(operator.name))
+  )
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `the name is that of a built-in operator, choose another: merge=${operator.name}`,
+    );
   return {
     number,
     name,
@@ -122,10 +133,13 @@ export async function bindFamily(record: FamilyRecord, options: FamilyOptions = 
   if (filter !== undefined && !sameFunction(record.filter, filter)) {
     throw contradiction(record, 'filter', named(record.filter), named(filter));
   }
-  for (const collector of collectors) {
-    if (!record.statistics.some((remembered) => sameFunction(remembered, collector))) {
+  for (const [index, collector] of collectors.entries()) {
+    const remembered = record.statistics.find((statistic) => sameFunction(statistic, collector));
+    if (remembered === undefined)
       throw contradiction(record, 'statistics', record.statistics.map(named).join(' '), named(collector));
-    }
+    const declaration = declarationOf(references[index]);
+    if (differ(remembered.declaration, declaration))
+      throw contradiction(record, 'statistics', remembered.declaration, declaration);
   }
   const ttlMicros = record.ttlMs === 0 ? undefined : record.ttlMs * 1000;
   const filterReference = options.filter ?? missingFilter(record);
@@ -208,6 +222,11 @@ const BUILT_IN_OPERATORS: ReadonlySet<string> = new Set(['append', 'max', 'min',
 function declarationOf(reference: CollectorReference | undefined): string {
   const isPlain = typeof reference === 'object' && 'type' in reference;
   return isPlain ? JSON.stringify(reference) : '';
+}
+
+/** Tells whether two declarations collect different things; of code that cannot be told. */
+function differ(left: string, right: string): boolean {
+  return left !== '' && right !== '' && !isDeepStrictEqual(JSON.parse(left), JSON.parse(right));
 }
 
 function declared(statistic: StatisticRecord): CollectorReference[] {

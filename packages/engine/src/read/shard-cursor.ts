@@ -15,9 +15,16 @@
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
  *   however far the scan got. Files behind the end of a scan that was left are neither.
  */
-import { arrayOf, type KeyInterval } from '@clortho/base';
+import { arrayOf, EMPTY_BYTES, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import type { BlockCursor, CollectorDefinition, MayMatch, SstCursor, Statistics } from '@clortho/sst';
+import {
+  type BlockCursor,
+  type CollectorDefinition,
+  decodeStatistics,
+  type MayMatch,
+  type SstCursor,
+  type Statistics,
+} from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import { CURSORS_AHEAD_MAX, type Tables } from '../view/tables.ts';
 import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
@@ -140,12 +147,9 @@ export class ShardCursor {
 
 /** Returns the decoded statistics that the manifest has of a file. */
 function statisticsOf(file: FileEntry, collectors: readonly CollectorDefinition[]): Statistics {
-  const statistics: Record<string, unknown> = {};
-  for (const collector of collectors) {
-    const bytes = file.statistics[collector.name];
-    if (bytes !== undefined) statistics[collector.name] = collector.decode(bytes);
-  }
-  return statistics;
+  return decodeStatistics(
+    collectors.map((collector) => [collector, file.statistics[collector.name] ?? EMPTY_BYTES]),
+  );
 }
 
 /** Returns the files that may have rows of an interval which count at a time, and lie above `floor`. */

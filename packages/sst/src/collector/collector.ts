@@ -3,6 +3,7 @@
  *
  * Invariants:
  * - A collector sees every row of the file, once, in order. Its bytes depend on the rows alone.
+ * - Of a file that stores no timestamps, a collector that asks for one says nothing.
  * - Absent statistics (empty bytes, unknown name or version) match everything: pruning can only skip what is
  *   known not to match.
  */

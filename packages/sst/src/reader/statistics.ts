@@ -32,7 +32,7 @@ export class FileStatistics {
       file.push([definition, bytes]);
       columns.push([definition, column]);
     });
-    this.file = decodeAll(file);
+    this.file = decodeStatistics(file);
     this.#index = index;
     this.#columns = columns;
   }
@@ -43,7 +43,7 @@ export class FileStatistics {
     if (statistics === undefined) {
       const partition = this.#index.partitionOf(ordinal);
       const entry = ordinal - partition.firstBlock;
-      statistics = decodeAll(
+      statistics = decodeStatistics(
         this.#columns.map(
           ([definition, column]) =>
             [definition, byteStringAt(partition.statistics[column] as ByteStrings, entry)] as const,
@@ -55,7 +55,8 @@ export class FileStatistics {
   }
 }
 
-function decodeAll(list: readonly (readonly [CollectorDefinition, Uint8Array])[]): Statistics {
+/** Returns what collectors make of their bytes; what is empty, or not understood, is absent. */
+export function decodeStatistics(list: readonly (readonly [CollectorDefinition, Uint8Array])[]): Statistics {
   const entries: [string, unknown][] = [];
   for (const [definition, bytes] of list) {
     if (bytes.length === 0) continue;

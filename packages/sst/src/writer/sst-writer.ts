@@ -20,6 +20,7 @@ import type { ChosenRows } from '../block/chosen-rows.ts';
 import type { Codec } from '../codec/codec.ts';
 import { none } from '../codec/none.ts';
 import type { Collector } from '../collector/collector.ts';
+import { untimed } from '../collector/untimed.ts';
 import { fileFacts, type RowFacts } from '../file/file-facts.ts';
 import {
   encodeFooter,
@@ -95,7 +96,8 @@ export class SstWriter {
     this.#output = new FileOutput(this.#options.expectedBytes, this.#options.spare);
     const keys = Math.floor(this.#options.expectedBytes / BYTES_PER_KEY);
     this.#hashes = this.#options.filter === undefined ? undefined : new KeyHashes(keys);
-    this.#collectors = this.#options.collectors.map((definition) => definition.create());
+    const collectors = this.#options.collectors.map((definition) => definition.create());
+    this.#collectors = this.#options.timestampsAbsent ? collectors.map(untimed) : collectors;
     const { codec, indexPartitionBytes } = this.#options;
     this.#index = new IndexBuilder(this.#collectors.length, codec, indexPartitionBytes);
   }
