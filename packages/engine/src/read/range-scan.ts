@@ -19,7 +19,6 @@ import {
   keyInterval,
   keySuccessor,
   throwIfAborted,
-  withEither,
 } from '@clortho/base';
 import { NO_FILES, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { BLOCKED, END } from '@clortho/sst';
@@ -53,8 +52,6 @@ const CHUNK_ROWS = 1024;
 const RESTARTS_MAX = 8;
 /** How long a scan that is left waits for what is being loaded for it. */
 const LEAVE_MS = 100;
-/** Why its load ends then. */
-const LEFT = 'the scan was left';
 
 /** What a scan stands on. */
 export interface RangeScanContext {
@@ -120,8 +117,6 @@ export class RangeScan {
   #restarts = 0;
   /** A load that was begun ahead. */
   #loading: Promise<void> | undefined;
-  /** Ends the load of a scan that is left. */
-  #leaving: AbortController | undefined;
 
   /** @throws {ClorthoError} `CLORTHO_INVALID`, `CLORTHO_HISTORY_TRUNCATED`. */
   constructor(
@@ -181,14 +176,16 @@ export class RangeScan {
     return this.#report;
   }
 
-  /** A load may be of use to others, but not for long. */
+  /** A load that takes long is left to end by itself. Pruned scans load nothing ahead, so their report never waits for one. */
   async #closeAfter(loading: Promise<void>): Promise<void> {
     // What it came to matters to nobody any more.
-    const ended = loading.catch(() => undefined);
-    if (!(await finishesWithin(this.#context.clock, LEAVE_MS, ended))) this.#leaving?.abort(LEFT);
-    await ended;
-    this.#loading = undefined;
-    await this.close();
+    const ended = loading
+      .catch(() => undefined)
+      .then(() => {
+        this.#loading = undefined;
+        this.#leaveShard();
+      });
+    await finishesWithin(this.#context.clock, LEAVE_MS, ended);
   }
 
   async #nextSlowly(): Promise<GatheredRows | undefined> {
@@ -304,11 +301,8 @@ export class RangeScan {
 
   /** Begins to load what the scan is blocked on, unless that was begun already. */
   #load(): void {
-    const shard = this.#shard;
-    if (this.#loading !== undefined || shard === undefined) return;
-    this.#leaving ??= new AbortController();
-    // The caller's signal is listened to for this load only: it may outlive the scan, and the scan may never be closed.
-    const work = withEither(this.#leaving.signal, this.#options.signal, (either) => shard.load(either));
+    if (this.#loading !== undefined || this.#shard === undefined) return;
+    const work = this.#shard.load(this.#options.signal);
     // What it failed with stays until it is asked for.
     const finish = async (): Promise<void> => {
       await work;
