@@ -178,14 +178,13 @@ export class RangeScan {
 
   /** A load that takes long is left to end by itself. Pruned scans load nothing ahead, so their report never waits for one. */
   async #closeAfter(loading: Promise<void>): Promise<void> {
-    // What it came to matters to nobody any more.
-    const ended = loading
-      .catch(() => undefined)
-      .then(() => {
-        this.#loading = undefined;
-        this.#leaveShard();
-      });
-    await finishesWithin(this.#context.clock, LEAVE_MS, ended);
+    const leave = async (): Promise<void> => {
+      // What it came to matters to nobody any more.
+      await loading.catch(() => undefined);
+      this.#loading = undefined;
+      this.#leaveShard();
+    };
+    await finishesWithin(this.#context.clock, LEAVE_MS, leave());
   }
 
   async #nextSlowly(): Promise<GatheredRows | undefined> {

@@ -10,9 +10,11 @@ const CLOSING =
   'return changeShards(manifest, keeper, (state) => (isOpenOn(state) ? { floor: timestamp } : undefined));';
 
 /** What a snapshot does when a file of it is gone. */
-const EXPIRED = `session.assertValid();
+const EXPIRED = `this.#check(undefined);
                     // This machine may have slept through its lease, which its clock need not show.
                     await session.renew();
+                    this.#check(undefined);
+                    context.reader.tables.tellLost(lost);
                     throw lost;`;
 
 /** See the module. */
