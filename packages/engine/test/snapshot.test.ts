@@ -4,7 +4,7 @@ import { decodePins } from '@clortho/manifest';
 import { memoryRegisterStore, type RegisterChange, type RegisterStore } from '@clortho/registers';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { type OpenOptions, open } from '../src/index.ts';
+import { type OpenOptions, open, type Snapshot, type Store } from '../src/index.ts';
 import { HeldReader } from '../src/snapshot/held.ts';
 import { PinSession } from '../src/snapshot/pin-session.ts';
 import { codeOf, messageOf, rowsOf, text, versionsOf } from './support/answers.ts';
@@ -479,5 +479,32 @@ describe('a snapshot', () => {
     expect(text(await snapshot.get('k'))).toBe('v');
     await snapshot.close();
     await Promise.all([reader.close(), collector.close()]);
+  });
+});
+
+describe('files that only a snapshot still reads', () => {
+  /** Returns a snapshot of six files that were merged since, and that it has read. */
+  async function outlived(store: Store): Promise<Snapshot> {
+    for (let key = 0; key < 6; key += 1) await store.put(`${key}`, 'value');
+    const snapshot = await store.snapshot();
+    await store.compact();
+    expect(await rowsOf(snapshot.scan())).toHaveLength(6);
+    return snapshot;
+  }
+
+  it('leave memory when it is closed', async () => {
+    await using store = await open('memory:', quiet);
+    const snapshot = await outlived(store);
+    const before = await store.stats();
+    await snapshot.close();
+    const after = await store.stats();
+    expect(before.openFiles.entries - after.openFiles.entries).toBe(6);
+    expect(before.blockCache.entries - after.blockCache.entries).toBe(6);
+  });
+
+  it('count as the memory that they take, however small they are', async () => {
+    await using store = await open('memory:', { ...quiet, tableBytes: 100_000 });
+    for (let round = 0; round < 10; round += 1) await outlived(store);
+    expect((await store.stats()).openFiles.entries).toBeLessThan(100_000 / 4096);
   });
 });

@@ -24,6 +24,7 @@ import { ObservedReader } from '../metrics/observed-reader.ts';
 import { Reader, type ReaderContext } from '../read/reader.ts';
 import type { ReadCheck, Scan } from '../read/scan.ts';
 import { Turns } from '../read/turns.ts';
+import { forgetDropped } from '../view/forget-dropped.ts';
 import { newestCommit, type StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { PinSession } from './pin-session.ts';
@@ -138,7 +139,10 @@ export class Snapshot {
   async close(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;
-    await this.#context.session.unpin(this.#pin.id);
+    const { reader, keeper, session } = this.#context;
+    // It may have opened files again that the store was done with.
+    forgetDropped(reader.tables, this.#view, keeper.view);
+    await session.unpin(this.#pin.id);
   }
 
   /** Closes the snapshot at the end of an `await using` block. */

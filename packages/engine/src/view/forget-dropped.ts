@@ -17,9 +17,13 @@ export function forgetDropped(tables: Tables, before: StoreView, after: StoreVie
   }
   if (gone.size === 0) return;
   // Shards that were one share files until each has merged its part.
-  if (after.shards.length > 1)
-    for (const { files } of after.shards) for (const { id } of allFiles(files)) gone.delete(id);
+  if (after.shards.length > 1) for (const id of idsIn(after)) gone.delete(id);
   tables.forget([...gone.values()]);
+  tables.forgetStrays(() => new Set(idsIn(after)));
+}
+
+function* idsIn({ shards }: StoreView): Generator<string> {
+  for (const { files } of shards) for (const { id } of allFiles(files)) yield id;
 }
 
 function droppedFrom(before: FamilyFiles, after: FamilyFiles): FileEntry[] {

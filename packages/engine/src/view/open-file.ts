@@ -5,13 +5,18 @@
  * - The memory of a whole file is freed only if nobody can have a view of it: it is the file's alone, was never read, and is not being copied.
  */
 import { type Clock, freeMemory } from '@clortho/base';
-import type { Sst } from '@clortho/sst';
+import { OPEN_FILE_BYTES, type Sst } from '@clortho/sst';
 import { copyInTurns } from '../pace.ts';
 
 /** What a byte of a tail takes once it is decoded, roughly. */
-export const TAIL_WEIGHT = 4;
+const TAIL_WEIGHT = 4;
 /** Less is not worth freeing. */
 const FREED_BYTES_MIN = 32 * 1024;
+
+/** Returns about how much memory a file will take once it is open, besides its blocks. */
+export function tailWeightOf(tailBytes: number): number {
+  return OPEN_FILE_BYTES + TAIL_WEIGHT * tailBytes;
+}
 
 /** See the module. */
 export class OpenFile {
@@ -42,7 +47,7 @@ export class OpenFile {
   static ofWhole(whole: Uint8Array, tailBytes: number, isOwn: boolean, open: () => Sst): OpenFile {
     // A merge hands over memory of which up to a half is not used. What is smaller shares its memory with others.
     const held = Math.min(whole.buffer.byteLength, 2 * whole.length);
-    const file = new OpenFile(open, whole, held + TAIL_WEIGHT * tailBytes);
+    const file = new OpenFile(open, whole, held + tailWeightOf(tailBytes));
     file.#isOwn = isOwn && whole.length >= FREED_BYTES_MIN;
     return file;
   }

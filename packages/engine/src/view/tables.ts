@@ -12,7 +12,7 @@ import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { copyInTurns, Pace } from '../pace.ts';
 import { HashIndex } from './hash-index.ts';
-import { OpenFile, TAIL_WEIGHT } from './open-file.ts';
+import { OpenFile, tailWeightOf } from './open-file.ts';
 import type { MergeRead, StoredFile, StoredFiles, VanishedFile } from './stored-files.ts';
 
 /** Files up to this part of the budget of open files are kept whole when they were written here. */
@@ -25,6 +25,8 @@ const READ_AHEAD_BYTES_MAX = 1024 * 1024;
 export const CURSORS_AHEAD_MAX = 16;
 /** … or this part of the budget of blocks, if that is more. */
 const READ_AHEAD_FRACTION = 1 / 4;
+/** Fewer files are not searched for strays. */
+const SWEPT_FILES_MIN = 1024;
 
 /** What tables need from the store. */
 export interface TablesContext {
@@ -45,6 +47,7 @@ export class Tables {
   readonly #open: BlockCache<OpenFile>;
   readonly #numbers = new Map<string, number>();
   #nextNumber = 0;
+  #sweptAt = SWEPT_FILES_MIN;
 
   /** Creates an empty set. */
   constructor(context: TablesContext) {
@@ -100,7 +103,7 @@ export class Tables {
   hasRoomFor(file: FileEntry): boolean {
     if (this.get(file) !== undefined) return true;
     const { bytesMax, bytes } = this.#open.stats();
-    return bytes + TAIL_WEIGHT * file.tailBytes <= bytesMax;
+    return bytes + tailWeightOf(file.tailBytes) <= bytesMax;
   }
 
   /** Reads past the block cache, for a merge, which owns the bytes: from memory where the file is kept whole, being small and written here lately. */
@@ -210,6 +213,21 @@ export class Tables {
       this.index.places.forget(id);
       this.#blocks.deleteRange(number * BLOCKS_PER_FILE, number * BLOCKS_PER_FILE + blocks);
     }
+  }
+
+  /**
+   * A read of an older view may open a file again that was forgotten. Forgets those that are not open any more, whenever the files that are
+   * known have doubled; `listed` returns the ids of the newest view.
+   */
+  forgetStrays(listed: () => ReadonlySet<string>): void {
+    if (this.#numbers.size < this.#sweptAt) return;
+    const kept = listed();
+    for (const [id, number] of this.#numbers) {
+      if (kept.has(id) || this.#open.has(number)) continue;
+      this.#numbers.delete(id);
+      this.index.places.forget(id);
+    }
+    this.#sweptAt = Math.max(SWEPT_FILES_MIN, 2 * this.#numbers.size);
   }
 
   /** Keeps a small file in memory as it is, to be opened when it is first read. Returns whether it is small. */

@@ -86,6 +86,8 @@ export interface BlockFacts {
 }
 
 const CURSORS_KEPT = 8;
+/** What the objects of an open file take, however small it is: 4 KiB, and 0.7 for each cursor that it keeps. */
+export const OPEN_FILE_BYTES: number = 8 * 1024;
 /** The hash of the key that is looked up: one call is done with it before another begins. */
 const keyHash: Hash64 = { low: 0, high: 0 };
 
@@ -382,7 +384,7 @@ export class Sst {
 }
 
 function weightOf(tail: Tail): number {
-  let weight = tail.index.weight + tail.filter.weight;
+  let weight = OPEN_FILE_BYTES + tail.index.weight + tail.filter.weight;
   for (const { start, end } of tail.rangeDeletes) weight += start.length + end.length + 200;
   for (const { bytes } of tail.properties.collectors) weight += bytes.length + 100;
   return weight;
