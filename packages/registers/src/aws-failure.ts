@@ -11,6 +11,7 @@ import { type Failure, reasonOf } from './attempts.ts';
 const THROTTLED: ReadonlySet<string> = new Set([
   'ProvisionedThroughputExceededException',
   'ThrottlingException',
+  'KMS.ThrottlingException',
   'Throttling',
   'RequestLimitExceeded',
   'TooManyRequestsException',
@@ -68,7 +69,7 @@ const UNREACHABLE: ReadonlySet<string> = new Set([
 
 /** Returns how a request failed, as far as it is no matter of conditions. */
 export function awsFailure(store: string, error: unknown): Failure {
-  const { name, code, status, text, isWhole } = facts(error);
+  const { name, code, status, text, isWhole, wasConnected } = facts(error);
   const failed = (errorCode: ClorthoError['code'], problem: string): ClorthoError =>
     new ClorthoError(errorCode, `${problem}: store=${store} reason=${reasonOf(error)}`, { cause: error });
   // What it would have said, nobody knows: a status alone does not tell a lost condition from a bad request.
@@ -86,7 +87,7 @@ export function awsFailure(store: string, error: unknown): Failure {
   }
   const problem = NOT_NOW[name];
   if (problem !== undefined) return { kind: 'refused', error: failed('CLORTHO_UNAVAILABLE', problem) };
-  if (UNREACHABLE.has(code) || /did not establish a connection/.test(text)) {
+  if ((UNREACHABLE.has(code) && !wasConnected) || /did not establish a connection/.test(text)) {
     return { kind: 'retryable', error: failed('CLORTHO_UNAVAILABLE', 'endpoint cannot be reached') };
   }
   if (/Region is missing/.test(text))
@@ -129,17 +130,22 @@ interface Facts {
   readonly text: string;
   /** Whether the answer was read to its end: only then does the SDK say whose fault it is. */
   readonly isWhole: boolean;
+  /** A route can also be lost under a connection that has carried the request. */
+  readonly wasConnected: boolean;
 }
 
 function facts(error: unknown): Facts {
   if (!(error instanceof Error))
-    return { name: '', code: '', status: 0, text: String(error), isWhole: false };
-  const { $metadata, code } = error as { $metadata?: { httpStatusCode?: number }; code?: unknown };
+    return { name: '', code: '', status: 0, text: String(error), isWhole: false, wasConnected: false };
+  const { $metadata, code, syscall } = error as NodeJS.ErrnoException & {
+    $metadata?: { httpStatusCode?: number };
+  };
   return {
     name: error.name,
     code: typeof code === 'string' ? code : '',
     status: $metadata?.httpStatusCode ?? 0,
     text: error.message,
     isWhole: '$fault' in error,
+    wasConnected: syscall === 'read' || syscall === 'write',
   };
 }

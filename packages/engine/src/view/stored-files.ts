@@ -192,13 +192,17 @@ export class StoredFiles {
   async #get(id: string, offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array> {
     // The object store may be the caller's, and stay open.
     if (this.#isClosed) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
+    const { objects } = this.#context;
     let cause: unknown;
     try {
-      const bytes = await this.#context.objects.get(objectKey(id), { offset, length, signal });
+      const bytes = await objects.get(objectKey(id), { offset, length, signal });
       if (bytes.length === length) return bytes;
     } catch (error) {
       if (isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw new VanishedFile(id, error);
       if (!isClorthoError(error, 'CLORTHO_INVALID')) throw error;
+      // It is the offset that was refused only if the object ends before it.
+      const found = await objects.head(objectKey(id), { signal });
+      if (found === undefined || found.bytes >= offset) throw error;
       cause = error;
     }
     const short = new ClorthoError(

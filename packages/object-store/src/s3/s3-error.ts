@@ -58,6 +58,12 @@ export function s3Error(cause: unknown, place: S3Place): ClorthoError {
       `store=${place.name} ${reason}`,
     );
   }
+  if (code.startsWith('KMS.'))
+    return error(
+      'CLORTHO_UNAVAILABLE',
+      'the key of the encryption cannot be used',
+      `store=${place.name} ${reason}`,
+    );
   if (status === 403 || refusesCredentials(cause)) {
     const facts = `store=${place.name} endpoint=${place.endpoint} ${reason}`;
     return error('CLORTHO_UNAVAILABLE', 'the credentials were refused', facts);

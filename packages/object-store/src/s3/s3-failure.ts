@@ -4,7 +4,8 @@
  *     answer or error                     repeat   may have landed
  *     ─────────────────────────────────   ──────   ───────────────
  *     refused, name or certificate bad    yes      no: nothing was sent
- *     connection broken, time-out         yes      yes
+ *     connection broken, time-out, 408    yes      yes
+ *     2xx with a body that is no answer   yes      yes
  *     503 SlowDown, 429: throttled        yes      no
  *     500, 502, 503, 504                  yes      yes
  *     409 ConditionalRequestConflict      yes      no
@@ -46,7 +47,13 @@ const UNREACHABLE = new Set([
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
 ]);
-const THROTTLED = new Set(['SlowDown', 'Throttling', 'ThrottlingException', 'RequestLimitExceeded']);
+const THROTTLED = new Set([
+  'SlowDown',
+  'Throttling',
+  'ThrottlingException',
+  'KMS.ThrottlingException',
+  'RequestLimitExceeded',
+]);
 const UNSERVED = new Set([
   ...THROTTLED,
   'ConditionalRequestConflict',
@@ -79,8 +86,9 @@ export function statusOf(error: unknown): number | undefined {
 
 /** Tells whether the endpoint could not be reached, so that nothing was sent. */
 export function isUnreachable(error: unknown): boolean {
-  const { code, message } = error as { code?: unknown; message?: unknown };
-  if (typeof code === 'string' && UNREACHABLE.has(code)) return true;
+  const { code, message, syscall } = error as { code?: unknown; message?: unknown; syscall?: unknown };
+  // A route can also be lost under a connection that has carried the request.
+  if (typeof code === 'string' && UNREACHABLE.has(code)) return syscall !== 'read' && syscall !== 'write';
   return isTimeout(error) && String(message).includes('onnection'); // The SDK's connection time-out.
 }
 
@@ -117,6 +125,8 @@ export function mayHaveLanded(error: unknown): boolean {
 
 /** Tells whether the connection broke, or fell silent, before the answer was whole. */
 export function isInterrupted(error: unknown): boolean {
+  const status = statusOf(error);
+  if (status !== undefined && (status < 300 || status === 408)) return true;
   return error instanceof DamagedAnswerError || isTimeout(error) || isOfConnection(error);
 }
 

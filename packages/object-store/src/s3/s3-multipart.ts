@@ -10,6 +10,7 @@ import { limiter, withEither } from '@clortho/base';
 import { presentError } from '../backend/object-backend.ts';
 import type { ObjectCounters } from '../object-store.ts';
 import type { S3Connection } from './s3-connection.ts';
+import { DamagedAnswerError } from './s3-failure.ts';
 import type { S3Reads } from './s3-read.ts';
 import type { S3Write } from './s3-write.ts';
 
@@ -37,7 +38,8 @@ export async function putMultipart(
   const UploadId = await connection.request(signal, async ({ client, sdk, options }) => {
     counters.puts += 1;
     const input = { Bucket, Key: key, Metadata: { ...write.metadata } };
-    return (await client.send(new sdk.CreateMultipartUploadCommand(input), options)).UploadId as string;
+    const answer = await client.send(new sdk.CreateMultipartUploadCommand(input), options);
+    return required(answer.UploadId, 'UploadId', key);
   });
   try {
     const Parts = await uploadParts(connection, counters, key, UploadId, bytes, signal);
@@ -45,12 +47,19 @@ export async function putMultipart(
       counters.puts += 1;
       const condition = write.ifAbsent ? { IfNoneMatch: '*' } : {};
       const input = { Bucket, Key: key, UploadId, MultipartUpload: { Parts }, ...condition };
-      await client.send(new sdk.CompleteMultipartUploadCommand(input), options);
+      const answer = await client.send(new sdk.CompleteMultipartUploadCommand(input), options);
+      required(answer.ETag, 'ETag', key);
     });
   } catch (error) {
     connection.cleanUp((ending) => abortUpload(connection, key, UploadId, ending));
     throw error;
   }
+}
+
+/** S3 sends the status 200 before it knows the outcome, and the SDK sees an error in the body only if that ends with its very tag. */
+function required(value: string | undefined, field: string, key: string): string {
+  if (value !== undefined) return value;
+  throw new DamagedAnswerError(`the answer does not tell of success: key=${key} lacks=${field}`);
 }
 
 /** Uploads all parts and returns them in order; the first failure stops the rest. */

@@ -1,4 +1,5 @@
 /** Reading from S3: ranges, sizes, listings. */
+import type { Readable } from 'node:stream';
 import type { GetObjectCommandOutput } from '@aws-sdk/client-s3';
 import { ClorthoError } from '@clortho/base';
 import { absentError, rangeEnd } from '../backend/object-backend.ts';
@@ -68,8 +69,14 @@ export function s3Reads(
         counters.gets += 1;
         try {
           const answer = await client.send(new sdk.GetObjectCommand({ Bucket, Key: key, ...Range }), options);
-          if (!whole) checkRange(answer, key, offset, length);
-          return await readBody(answer, key);
+          try {
+            if (!whole) checkRange(answer, key, offset, length);
+            return await readBody(answer, key);
+          } catch (error) {
+            // A body that nobody reads keeps its connection from all other requests.
+            (answer.Body as Readable | undefined)?.destroy();
+            throw error;
+          }
         } catch (error) {
           if (codeOf(error) === 'NoSuchKey') throw absentError(name, key, error);
           if (statusOf(error) === 416) return undefined;
@@ -116,10 +123,15 @@ export function s3Reads(
 
 /** Refuses an answer for another range than asked: a server that ignores ranges would shift every read. */
 function checkRange(answer: GetObjectCommandOutput, key: string, offset: number, length: number): void {
-  const fits = lengthOf(answer, key) <= length;
-  if (fits && answer.ContentRange?.startsWith(`bytes ${offset}-`) === true) return;
-  const facts = `key=${key} offset=${offset} content-range=${answer.ContentRange ?? 'none'}`;
-  throw new ClorthoError('CLORTHO_UNSUPPORTED', `the server does not answer ranges: ${facts}`);
+  const { ContentRange = 'none' } = answer;
+  const sent = lengthOf(answer, key);
+  const facts = `key=${key} offset=${offset} content-range=${ContentRange}`;
+  if (sent > length || !ContentRange.startsWith(`bytes ${offset}-`))
+    throw new ClorthoError('CLORTHO_UNSUPPORTED', `the server does not answer ranges: ${facts}`);
+  // Less than was asked for means that the blob ends there. Its size is no number where the server does not know it.
+  const size = Number(ContentRange.slice(ContentRange.indexOf('/') + 1));
+  if (sent < Math.min(length, size - offset))
+    throw new DamagedAnswerError(`the answer is a part of the range: ${facts}`);
 }
 
 /** Without a length nobody could tell half a blob from a whole one. */

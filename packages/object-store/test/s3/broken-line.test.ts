@@ -7,8 +7,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { type S3ObjectStoreOptions, s3ObjectStore } from '../../src/index.ts';
 import { isUnreachable, mayHaveLanded } from '../../src/s3/s3-failure.ts';
 import { allowSlowUploads } from '../../src/s3/slow-uploads.ts';
-import { bytesOf } from '../fixture.ts';
-import { testBucket } from './bucket.ts';
+import { bytesOf, failure } from '../fixture.ts';
+import { failFirst, testBucket } from './bucket.ts';
 
 /** Returns a store whose requests pass unchanged, while it gets what `carry` makes of the answers. */
 async function storeBehind(
@@ -98,4 +98,54 @@ test('a part has the time that it takes on 2 Mbit/s beside three others, and mov
   expect(timeoutMs).toBeGreaterThan((4 * body.length * 8) / 2000);
   expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThanOrEqual(256 * 1024);
   expect(Buffer.compare(Buffer.concat(pieces), body)).toBe(0);
+});
+
+/** Returns an answer of HTTP. */
+function http(status: string, body: string, ...headers: string[]): string {
+  return [`HTTP/1.1 ${status}`, `content-length: ${body.length}`, ...headers, '', body].join('\r\n');
+}
+
+test.each(['', '<Error><Code>InternalError</Code></Error>\n', '<Complete'])(
+  'an upload is not taken for complete by the status 200 and %j',
+  async (body) => {
+    const { server, options } = await testBucket();
+    failFirst(server, 'CompleteMultipartUpload', [{ kind: 'error', status: 500, code: 'InternalError' }]);
+    const store = await storeBehind(options, async (answer) => {
+      if (answer.includes('HTTP/1.1 500')) return http('200 OK', body);
+      return answer.includes('InternalError') ? '' : answer;
+    });
+    await store.put('k', new Uint8Array(17 * 2 ** 20));
+    expect((await store.head('k'))?.bytes).toBe(17 * 2 ** 20);
+  },
+);
+
+test.each([
+  ['a part of it', http('206 Partial Content', '23', 'content-range: bytes 2-3/10')],
+  ['408', http('408 Request Timeout', '')],
+  ['a throttled key', http('400 Bad Request', '<Error><Code>KMS.ThrottlingException</Code></Error>')],
+])('a range that is answered with %s is asked for again', async (_, first) => {
+  const { store: direct, options } = await testBucket();
+  await direct.put('k', bytesOf('0123456789'));
+  const answers = [first, http('206 Partial Content', '2345', 'content-range: bytes 2-5/10')];
+  const store = await storeBehind(options, async (answer) =>
+    answer.includes('HTTP/1.1') ? (answers.shift() ?? '') : '',
+  );
+  expect(await store.get('k', { offset: 2, length: 4 })).toEqual(bytesOf('2345'));
+});
+
+test('an answer that is refused gives up its connection', async () => {
+  const { options } = await testBucket();
+  let closed: Promise<unknown> | undefined;
+  const store = await storeBehind(options, async (answer, client) => {
+    closed ??= new Promise((resolve) => client.on('close', resolve));
+    return answer.includes('HTTP/1.1') ? http('200 OK', 'x'.repeat(1_000_000)) : '';
+  });
+  await failure(store.get('k', { offset: 2, length: 4 }), 'CLORTHO_UNSUPPORTED');
+  expect(await Promise.race([closed?.then(() => true), systemClock.sleep(3000)])).toBe(true);
+});
+
+test('a write may have landed if the route was lost after the connection was made', () => {
+  const lost = (syscall: string): Error =>
+    Object.assign(new Error('failed'), { code: 'EHOSTUNREACH', syscall });
+  expect([mayHaveLanded(lost('connect')), mayHaveLanded(lost('read'))]).toEqual([false, true]);
 });

@@ -79,9 +79,11 @@ function dynamoDbBackend(options: DynamoDbRegisterOptions): RegisterBackend {
           const command = new sdk.TransactGetItemsCommand({
             TransactItems: requests.map((Get) => ({ Get })),
           });
-          return untilQuiet(signal, async () =>
-            ((await client.send(command, sendOptions(signal))).Responses ?? []).map(toRegister),
+          const { Responses = [] } = await untilQuiet(signal, () =>
+            client.send(command, sendOptions(signal)),
           );
+          if (Responses.length !== keys.length) throw new Error('the answer lacks registers');
+          return Responses.map(toRegister);
         }),
     );
 
