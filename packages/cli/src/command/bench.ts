@@ -127,7 +127,7 @@ async function openStore(
   if (name !== undefined && yes !== true) {
     throw new ClorthoError(
       'CLORTHO_INVALID',
-      `the store exists: pass --yes to write ${plan}, and to compact what is due meanwhile: at=${name}`,
+      `the store exists: pass --yes to write ${plan}, and to compact what is due meanwhile; retention counts back from the last commit, also one of the bench: at=${name}`,
     );
   }
   if (json !== true) {

@@ -6,11 +6,11 @@
  */
 import { open } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
-import { abortedError, ClorthoError, systemClock, throwIfAborted } from '@clortho/base';
+import { abortedError, ClorthoError, isClorthoError, systemClock, throwIfAborted } from '@clortho/base';
 import type { Operation, Store, Timestamp } from '@clortho/engine';
 import { Command, Option } from 'commander';
 import { parseCount } from '../input/count.ts';
-import { type RecordFormat, readRecords } from '../input/read-records.ts';
+import { type RecordFormat, readRecords, type SourceRecord } from '../input/read-records.ts';
 import { rowOf } from '../input/record-rows.ts';
 import { formatCount, formatDuration } from '../output/format.ts';
 import { type Progress, showProgress, silentProgress } from '../output/progress.ts';
@@ -23,7 +23,7 @@ interface LoadOptions extends GlobalOptions {
   readonly key: string;
   readonly value?: string;
   readonly format?: RecordFormat;
-  readonly delimiter: string;
+  readonly delimiter?: string;
   readonly batch: number;
   readonly family?: string;
   readonly timestamp?: Timestamp;
@@ -48,7 +48,7 @@ export function loadCommand(context: CommandContext): Command {
     .addOption(
       new Option('--format <format>', 'by default what the name of the file says').choices(['csv', 'ndjson']),
     )
-    .option('--delimiter <character>', 'between the columns of CSV', ',')
+    .option('--delimiter <character>', 'between the columns of CSV; by default a comma, in a .tsv a tab')
     .addOption(new Option('--batch <rows>', 'rows per commit').argParser(parseCount(1)).default(1000));
   addTimestampOption(addFamilyOption(command));
   return command.action((file: string, _, self: Command) =>
@@ -64,8 +64,9 @@ async function load(
 ): Promise<void> {
   const { terminal } = context;
   const options = command.optsWithGlobals<LoadOptions>();
-  const format = options.format ?? formatOf(file);
+  const { format = formatOf(file), delimiter = /\.tsv$/i.test(file) ? '\t' : ',' } = options;
   const source = await openSource(file);
+  const records = readRecords(source.stream, format, delimiter);
   const began = systemClock.monotonic();
   const { total } = source;
   const isSilent = options.json === true || total === undefined;
@@ -76,7 +77,7 @@ async function load(
     const rows = await withStore(
       context,
       options,
-      (store) => loadRecords(store, source, format, options, progress, signal),
+      (store) => loadRecords(store, source, records, options, progress, signal),
       { compaction: 'auto' },
     );
     progress.stop();
@@ -92,7 +93,7 @@ async function load(
 async function loadRecords(
   store: Store,
   source: Source,
-  format: RecordFormat,
+  records: AsyncIterable<SourceRecord>,
   options: LoadOptions,
   progress: Progress,
   signal: AbortSignal,
@@ -115,14 +116,17 @@ async function loadRecords(
   // After its last record nobody else listens to a stream.
   source.stream.on('error', () => undefined);
   try {
-    for await (const record of readRecords(source.stream, format, options.delimiter)) {
+    for await (const record of records) {
       batch.push({ type: 'put', family, ...rowOf(record, options.key, options.value) });
       if (batch.length === batchRows) await commit();
     }
+    if (batch.length > 0) await commit();
+  } catch (error) {
+    if (rows === 0 || !isClorthoError(error, 'CLORTHO_INVALID')) throw error;
+    throw new ClorthoError('CLORTHO_INVALID', `${error.message} loaded=${rows}`, { cause: error });
   } finally {
     signal.removeEventListener('abort', onAbort);
   }
-  if (batch.length > 0) await commit();
   return rows;
 }
 

@@ -13,7 +13,13 @@ export interface BytesText {
 export function bytesText(options: { readonly hex?: boolean; readonly base64?: boolean }): BytesText {
   if (options.hex === true) return encoded('hex', /^(?:[0-9a-f]{2})*$/i);
   if (options.base64 === true) return encoded('base64', /^(?:[\w+/-]{4})*(?:[\w+/-]{2,3}={0,2})?$/);
-  return { parse: encodeUtf8, format: formatUtf8 };
+  return { parse: parseUtf8, format: formatUtf8 };
+}
+
+/** Node has put U+FFFD for the bytes of an argument that were no UTF-8: keys that differ would be one. */
+function parseUtf8(text: string): Uint8Array {
+  if (!text.includes('\ufffd')) return encodeUtf8(text);
+  throw new ClorthoError('CLORTHO_INVALID', `not UTF-8, use --hex or --base64: text=${JSON.stringify(text)}`);
 }
 
 function formatUtf8(bytes: Uint8Array): string {

@@ -5,7 +5,8 @@
  * - A record has strings (CSV) or any JSON values (NDJSON) by column name.
  * - What cannot be read is `CLORTHO_INVALID` and names the line.
  */
-import type { Readable } from 'node:stream';
+import { Readable } from 'node:stream';
+import { TextDecoder } from 'node:util';
 import { ClorthoError } from '@clortho/base';
 import { CsvError, parse } from 'csv-parse';
 
@@ -30,10 +31,16 @@ export function readRecords(
 }
 
 async function* readCsv(source: Readable, delimiter: string): AsyncGenerator<SourceRecord> {
-  const parser = parse({ columns: true, bom: true, info: true, skip_empty_lines: true, delimiter });
-  source.on('error', (error) => parser.destroy(error));
+  const parser = parse({
+    columns: checkedColumns,
+    info: true,
+    skip_empty_lines: true,
+    delimiter,
+    record_delimiter: ['\r\n', '\n', '\r'],
+  });
+  const text = Readable.from(textOf(source)).on('error', (error) => parser.destroy(error));
   try {
-    for await (const { info, record } of source.pipe(parser) as AsyncIterable<CsvRow>) {
+    for await (const { info, record } of text.pipe(parser) as AsyncIterable<CsvRow>) {
       yield { line: info.lines, fields: record, json: undefined };
     }
   } catch (cause) {
@@ -41,6 +48,13 @@ async function* readCsv(source: Readable, delimiter: string): AsyncGenerator<Sou
     const [problem = ''] = cause.message.split('\n');
     throw new ClorthoError('CLORTHO_INVALID', `not CSV: ${problem}`, { cause });
   }
+}
+
+function checkedColumns(names: string[]): string[] {
+  // Spreadsheets leave columns without a name at the end.
+  const twice = names.find((name, place) => name !== '' && names.indexOf(name) < place);
+  if (twice === undefined) return names;
+  throw new ClorthoError('CLORTHO_INVALID', `two columns have one name: column=${twice}`);
 }
 
 interface CsvRow {
@@ -60,7 +74,7 @@ async function* readNdjson(source: Readable): AsyncGenerator<SourceRecord> {
 /** Lines end at line feeds alone: `readline` also ends them at U+2028, which JSON strings may have as it is. */
 async function* linesOf(source: Readable): AsyncGenerator<string> {
   let line = '';
-  for await (const text of source.setEncoding('utf8') as AsyncIterable<string>) {
+  for await (const text of textOf(source)) {
     const [end = '', ...more] = text.split('\n');
     line += end;
     for (const next of more) {
@@ -69,6 +83,31 @@ async function* linesOf(source: Readable): AsyncGenerator<string> {
     }
   }
   yield line;
+}
+
+/** Yields the text of UTF-8, or of UTF-16 that begins with its mark. Anything else is refused: keys that differ would become one. */
+async function* textOf(source: Readable): AsyncGenerator<string> {
+  let decoder: TextDecoder | undefined;
+  let lines = 0;
+  const decode = (bytes?: Buffer): string => {
+    decoder ??= new TextDecoder(bytes?.[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8', {
+      fatal: true,
+    });
+    try {
+      return decoder.decode(bytes, { stream: bytes !== undefined });
+    } catch (cause) {
+      // At the very beginning, a character may be cut in two.
+      const [before = ''] = (bytes?.toString() ?? '').split(/(?<=[^\ufffd])\ufffd/);
+      const line = lines + before.split('\n').length;
+      throw new ClorthoError('CLORTHO_INVALID', `not UTF-8, convert it first: line=${line}`, { cause });
+    }
+  };
+  for await (const bytes of source as AsyncIterable<Buffer>) {
+    const text = decode(bytes);
+    for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) lines += 1;
+    yield text;
+  }
+  yield decode();
 }
 
 function parseObject(text: string, line: number): Readonly<Record<string, unknown>> {

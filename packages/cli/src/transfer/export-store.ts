@@ -13,6 +13,7 @@ import { basename, join } from 'node:path';
 import { ClorthoError, systemRandom } from '@clortho/base';
 import type { FamilyRecord, ReadOptions, ScanRow, Store, Timestamp } from '@clortho/engine';
 import { PUT, type Row, type SstSummary, writeSstFile } from '@clortho/sst';
+import { BENCH_FAMILY } from '../bench/bench-family.ts';
 import { exportHeader } from './export-header.ts';
 import { rowLine } from './row-line.ts';
 import { LineSealer } from './sealed-lines.ts';
@@ -165,7 +166,10 @@ async function withRows<T>(
 ): Promise<T> {
   if (family !== undefined) store.family(family);
   const stats = await store.stats();
-  const families = stats.families.filter(({ name }) => family === undefined || name === family);
+  // What a bench has left is nobody's data, and its short history would bound that of the whole.
+  const families = stats.families.filter(({ name }) =>
+    family === undefined ? name !== BENCH_FAMILY : name === family,
+  );
   if (asOf !== undefined) {
     const at = asOf instanceof Date ? asOf.getTime() * 1000 + 999 : asOf;
     await store.get('', { asOf: at, family, signal }); // A time that cannot be read is found out before anything is written.

@@ -6,7 +6,11 @@ import { expect, test } from 'vitest';
 import { clortho, jsonOf, withDirectory } from '../cli.ts';
 import { type CallResult, call } from '../in-process.ts';
 
-async function loadText(name: string, text: string, ...parameters: string[]): Promise<[CallResult, string]> {
+async function loadText(
+  name: string,
+  text: string | Buffer,
+  ...parameters: string[]
+): Promise<[CallResult, string]> {
   return withDirectory(async (directory) => {
     const url = `file:${directory}/store`;
     await call(['create', '--url', url]);
@@ -70,7 +74,11 @@ test('standard input needs a format', () =>
 test('a bad record names its line; batches before it are loaded', async () => {
   const text = '{"id":"a"}\n{"id":"b"}\nnot json\n';
   const [loaded, rows] = await loadText('rows.ndjson', text, '--key', 'id', '--batch', '1');
-  expect(loaded).toMatchObject({ code: 2, out: '', error: 'clortho: not JSON: line=3 (CLORTHO_INVALID)\n' });
+  expect(loaded).toMatchObject({
+    code: 2,
+    out: '',
+    error: 'clortho: not JSON: line=3 loaded=2 (CLORTHO_INVALID)\n',
+  });
   expect(rows).toBe('a\t{"id":"a"}\nb\t{"id":"b"}\n');
 });
 
@@ -118,3 +126,28 @@ test('a file that is there and cannot be opened is an error in one line', () =>
       error: `clortho: the file cannot be read: file=${file} error=ENXIO (CLORTHO_NOT_FOUND)\n`,
     });
   }));
+
+test.each([
+  ['rows.csv', 'id\nMeier\nMüller\nMöller\n'],
+  ['rows.ndjson', '{"id":"Meier"}\n\n{"id":"Müller"}\n{"id":"Möller"}\n'],
+])('%s in Latin-1 is refused: its keys would become one', async (name, text) => {
+  const [loaded, rows] = await loadText(name, Buffer.from(text, 'latin1'), '--key', 'id');
+  expect(loaded).toMatchObject({
+    code: 2,
+    error: expect.stringContaining('not UTF-8, convert it first: line=3'),
+  });
+  expect(rows).toBe('');
+});
+
+test.each([
+  ['tabs in a .tsv', 'rows.tsv', 'id\tn\nü\t1\n'],
+  ['line ends of two kinds', 'rows.csv', 'id,n\nü,1\r\n'],
+  ['UTF-16 with its mark', 'rows.csv', Buffer.from('\ufeffid,n\nü,1\n', 'utf16le')],
+])('CSV with %s', async (_, name, text) => {
+  expect((await loadText(name, text, '--key', 'id', '--value', 'n'))[1]).toBe('ü\t1\n');
+});
+
+test('two columns of one name are refused', async () => {
+  const [loaded] = await loadText('rows.csv', 'id,n,n\n1,2,3\n', '--key', 'id');
+  expect(loaded).toMatchObject({ code: 2, error: expect.stringContaining('column=n') });
+});
