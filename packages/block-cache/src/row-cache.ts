@@ -158,6 +158,8 @@ export class RowCache {
    * Takes in a copy of a row: the truth from `since` to `until`, with a mark of the caller's, an unsigned 32-bit number. It takes
    * the place of what is known of the key, which goes in any case; a row that is too large is left out. With an end before the start, the
    * truth is that there is no such row.
+   *
+   * @throws {ClorthoError} `CLORTHO_INVALID` unless `space` is an unsigned 32-bit number.
    */
   put(
     space: number,
@@ -171,6 +173,8 @@ export class RowCache {
     valueStart: number,
     valueEnd: number,
   ): void {
+    if (space >>> 0 !== space)
+      throw new ClorthoError('CLORTHO_INVALID', `a space is an unsigned 32-bit number: space=${space}`);
     this.#found = -1;
     const known = this.#placeOf(space, key, low, high);
     const isAbsent = valueEnd < valueStart;

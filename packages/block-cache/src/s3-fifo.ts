@@ -193,7 +193,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     },
     deleteRange(first, end) {
       // A file's key space is far wider than its blocks: walk whichever is shorter.
-      if (end - first < known.size()) {
+      if (end - first < known.size() && end <= Number.MAX_SAFE_INTEGER) {
         for (let key = first; key < end; key += 1) this.delete(key);
         return;
       }

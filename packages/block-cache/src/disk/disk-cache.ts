@@ -15,7 +15,7 @@
  * - The cache file stays within `bytesMax`, at every moment.
  * - Opening reads one block, whatever the size.
  */
-import { ClorthoError, concatBytes, copyBytes, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
+import { abortable, ClorthoError, concatBytes, copyBytes, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
 import { type CachePages, type DiskCacheOptions, openPages } from './open-pages.ts';
 import { type CachedObject, type PageKey, type PageRange, pageKeys } from './page-key.ts';
 import { type FetchRange, fetchExactly, pageLoader } from './page-loader.ts';
@@ -152,7 +152,7 @@ function diskCache({
 }: CachePages): DiskCache {
   const writer = pageWriter(store, queueBytesMax);
   const loader = pageLoader(writer, pageBytes);
-  const warmPages = Math.max(1, Math.floor(WARM_BYTES / pageBytes));
+  const warmPages = Math.max(1, Math.floor(Math.min(WARM_BYTES, queueBytesMax) / pageBytes));
   let hits = 0;
   let misses = 0;
   let closed: Promise<void> | undefined;
@@ -202,7 +202,7 @@ function diskCache({
         (key, index) => parts[index] === undefined && writer.find(key) === undefined,
       );
       if (missing.length > 0 && !access.canWrite())
-        return fetchExactly(object.name, fetch, offset, length, signal);
+        return copyBytes(await abortable(fetchExactly(object.name, fetch, offset, length, signal), signal));
       const missedOf = (key: PageKey): PageRange | undefined =>
         onlyKnown ? cut(key, offset, length) : undefined;
       const flights = loader.load(missing, fetch, missedOf, signal);
