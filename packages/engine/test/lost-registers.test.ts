@@ -4,7 +4,7 @@ import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, messageOf, text } from './support/answers.ts';
-import { contentsOf, newBackends } from './support/backends.ts';
+import { contentsOf, newBackends, objectKeys } from './support/backends.ts';
 
 const quiet: OpenOptions = { compaction: 'manual', refreshMs: 1e9, tuning: { threads: 0 } };
 
@@ -47,6 +47,31 @@ it('nor is a place where all files lie in heads, and the last object is garbage'
   const forgotten = { ...newBackends(), objects: backends.objects };
   expect(await codeOf(() => open('memory:', { ...options, ...forgotten }))).toBe('CLORTHO_INVALID');
   await store.close();
+});
+
+it('nor is that of a store to which nothing was written yet', async () => {
+  const backends = newBackends();
+  await using _ = await open('memory:', { ...quiet, ...backends });
+  const forgotten = { ...newBackends(), objects: backends.objects };
+  expect(await codeOf(() => open('memory:', { ...quiet, ...forgotten }))).toBe('CLORTHO_INVALID');
+});
+
+it('two stores that were created in one place at the same time collect nothing', async () => {
+  const { objects } = newBackends();
+  const create = (): Promise<Store> => open('memory:', { ...quiet, ...newBackends(), objects });
+  for (const store of await Promise.all([create(), create()])) {
+    expect(await messageOf(() => store.gc())).toMatch(/another store has its files here too/);
+    await store.close();
+  }
+});
+
+it('a store whose creation ended before its claim makes it when it collects', async () => {
+  const backends = newBackends();
+  await using store = await open('memory:', { ...quiet, ...backends });
+  const claims = [`store/${(await store.stats()).id}`];
+  await backends.objects.delete(claims);
+  await store.gc();
+  expect(await objectKeys(backends.objects, 'store/')).toEqual(claims);
 });
 
 /** Registers that can be taken back to what they were. */

@@ -45,7 +45,13 @@ export { fileSource } from './reader/file-source.ts';
 export { FoundRow } from './reader/found-row.ts';
 export type { SstScanOptions } from './reader/scan-options.ts';
 export type { SstSource } from './reader/source.ts';
-export { type BlockFacts, OPEN_FILE_BYTES, Sst, type SstGetOptions, type SstOpenOptions } from './reader/sst.ts';
+export {
+  type BlockFacts,
+  OPEN_FILE_BYTES,
+  Sst,
+  type SstGetOptions,
+  type SstOpenOptions,
+} from './reader/sst.ts';
 export { SstCursor } from './reader/sst-cursor.ts';
 export { decodeStatistics } from './reader/statistics.ts';
 export type { StoredBlocks, StoredBlocksOptions } from './reader/stored-blocks.ts';

@@ -10,7 +10,7 @@
  * - A floor that lies ahead of the clock, of a collector whose own was wrong, still rises: what is minted above it is, too.
  * - Pins are read after the heads: a snapshot made later sees heads that this pass has seen, or newer ones.
  * - Whatever cannot be read, for damage or a newer format, ends the pass before it has deleted anything.
- * - A store that has files keeps an object, also while all of them lie in heads: a place without any is taken for a new one.
+ * - Nothing is deleted in a place that another store has claimed as well.
  */
 import { ClorthoError, idAtTime, isClorthoError, throwIfAborted, timeOfId } from '@clortho/base';
 import {
@@ -27,6 +27,7 @@ import {
   segmentKey,
 } from '@clortho/manifest';
 import type { ObjectEntry } from '@clortho/object-store';
+import { checkSoleClaim } from '../catalog/claim.ts';
 import type { Held, HeldReader } from '../snapshot/held.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { changeShards } from './change-shards.ts';
@@ -86,11 +87,12 @@ export class GarbageCollector {
    * @throws {ClorthoError} `CLORTHO_ABORTED`; what registers and objects throw; nothing that is referenced was deleted then.
    */
   async pass(signal?: AbortSignal): Promise<GcResult> {
-    const { manifest, keeper, workingSince } = this.#context;
+    const { manifest, keeper, store, workingSince } = this.#context;
     const nowMs = Math.floor(manifest.clock.now() / 1000);
     const working = workingSince();
     const sinceMs = working === undefined ? nowMs : Math.min(nowMs, Math.floor(working / 1000));
     const { shards: heads } = await keeper.refresh();
+    await checkSoleClaim(manifest.objects, store, signal);
     const floorMs = Math.max(...heads.map(({ head }) => timeOfId(head.gcFloor)));
     const isAhead = floorMs >= nowMs;
     // What is minted above it has its time; a merge of this process keeps it where it is.
@@ -205,26 +207,21 @@ export class GarbageCollector {
     signal: AbortSignal | undefined,
   ): Promise<Omit<GcResult, 'sessions'> & Pick<Collected, 'oldestWaiting'>> {
     const { objects } = this.#context.manifest;
-    const below: ObjectEntry[] = [];
+    const doomed: ObjectEntry[] = [];
     let objectsWaiting = 0;
     let oldestWaiting = LAST;
-    let isPlaceKnown = live.size === 0;
-    let first: string | undefined;
     for (const prefix of ['sst/', 'checkpoint/', 'pin/']) {
       for await (const object of objects.list(prefix, { signal })) {
         const { key } = object;
         const id = idOf(key);
-        if (prefix !== 'pin/') first ??= key;
-        if (live.has(key)) isPlaceKnown ||= prefix !== 'pin/';
-        else if (id < floor) below.push(object);
+        if (live.has(key)) continue;
+        if (id < floor) doomed.push(object);
         else {
           objectsWaiting += 1;
           if (id < oldestWaiting) oldestWaiting = id;
         }
       }
     }
-    // Always the first, so that collectors that run at the same time leave the same one.
-    const doomed = isPlaceKnown ? below : below.filter(({ key }) => key !== first);
     await objects.delete(
       doomed.map(({ key }) => key),
       { signal },

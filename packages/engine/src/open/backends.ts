@@ -1,4 +1,5 @@
 /** From a store URL to its object store and register store. */
+import { realpath } from 'node:fs/promises';
 import type { Clock, Random } from '@clortho/base';
 import { fileObjectStore, memoryObjectStore, type ObjectStore, s3ObjectStore } from '@clortho/object-store';
 import {
@@ -72,7 +73,12 @@ async function openLocation(
       const { directory } = location;
       const registers = await lmdbRegisterStore(`${directory}/registers`, { create });
       // The registers decide whether there is a store; the folder of its objects comes with the first one.
-      const objects = fileObjectStore(`${directory}/objects`, { create: true, clock, random });
+      // They stay where they are when a link is turned elsewhere, and so must it.
+      const objects = fileObjectStore(`${await realpath(directory)}/objects`, {
+        create: true,
+        clock,
+        random,
+      });
       return { objects, registers };
     }
     case 's3':

@@ -13,6 +13,7 @@ import {
 import { decodeShardMap, type ManifestContext, SHARD_MAP_KEY, type ShardMap } from '@clortho/manifest';
 import type { Register } from '@clortho/registers';
 import { Catalog } from '../catalog/catalog.ts';
+import { CLAIMS, claimPlace } from '../catalog/claim.ts';
 import { decodeStoreRecord, STORE_KEY, type StoreRecord } from '../catalog/record.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { observedObjects, observedRegisters } from '../metrics/observed-backends.ts';
@@ -142,6 +143,7 @@ async function openOn(
     found = await readStore(backends, options.signal);
     if (found === undefined)
       throw new ClorthoError('CLORTHO_UNAVAILABLE', `the store was not created: at=${objects.name}`);
+    await claimPlace(objects, found.record.id, options.signal);
     if (options.create === 'new' && found.record.id !== id)
       throw new ClorthoError('CLORTHO_INVALID', `another process created the store: at=${objects.name}`);
     checkAgainst(found.record, found.map, options);
@@ -196,7 +198,7 @@ async function refuseFilesOfOthers(backends: Backends, signal: AbortSignal | und
   const { objects, registers } = backends;
   const isEmpty = async (folder: string): Promise<boolean> =>
     (await objects.list(folder, { signal })[Symbol.asyncIterator]().next()).done === true;
-  if ((await isEmpty('sst/')) && (await isEmpty('checkpoint/'))) return;
+  if ((await isEmpty(CLAIMS)) && (await isEmpty('sst/')) && (await isEmpty('checkpoint/'))) return;
   // Another process may have created the store meanwhile, and written to it.
   if ((await readStore(backends, signal)) !== undefined) return;
   const facts = `at=${objects.name} registers=${registers.name}`;

@@ -10,6 +10,7 @@
  * Invariants:
  * - The calling thread makes no LMDB call, so nothing that LMDB waits for holds up its event loop.
  * - A thread that died is replaced by the next call; calls it had say so. After the end none is started.
+ * - Once another file is at the path, or none, every call fails.
  */
 import { type Clock, ClorthoError, equalBytes, isClorthoError } from '@clortho/base';
 import { decodeEnvelope } from '../envelope.ts';
@@ -18,6 +19,7 @@ import { databaseKey, MARKER, MARKER_KEY } from './database-keys.ts';
 import { deadlines } from './deadlines.ts';
 import { GROUP_BEGUN } from './messages.ts';
 import { RegisterFile } from './register-file.ts';
+import { sameFileCheck } from './same-file.ts';
 import { swapQueue } from './swap-queue.ts';
 import { type StartWorker, type ThreadLink, threadLink } from './thread-link.ts';
 
@@ -64,6 +66,7 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
   /** Whether the thread has answered. */
   let isThere = false;
   let isSwapping = false;
+  let checkSameFile: (() => void) | undefined;
   const ended = new AbortController();
   let link: ThreadLink | undefined;
   const living = (): ThreadLink => {
@@ -94,15 +97,22 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
   });
   return {
     async prepare(create) {
+      checkSameFile?.();
       if (isThere) return;
-      if (!(await holdsRegisters(file))) return prepare(create);
-      // Should this fail, the next call that needs the thread meets the same, and says so.
-      clock
-        .sleep(START_MS, ended.signal)
-        .then(() => prepare(create))
-        .catch(() => undefined);
+      if (await holdsRegisters(file)) {
+        // Should this fail, the next call that needs the thread meets the same, and says so.
+        clock
+          .sleep(START_MS, ended.signal)
+          .then(() => {
+            checkSameFile?.();
+            return prepare(create);
+          })
+          .catch(() => undefined);
+      } else await prepare(create);
+      checkSameFile ??= sameFileCheck(path);
     },
     async read(keys, signal) {
+      checkSameFile?.();
       const isFree = isThere && !(isSwapping && Atomics.load(groupState, 0) !== GROUP_BEGUN);
       const found = isFree ? undefined : await file.read(keys.map(databaseKey));
       if (found === undefined) return living().call({ kind: 'read', keys }, { signal });
@@ -110,8 +120,14 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
         bytes === null ? undefined : decodeEnvelope(keys[at] as string, bytes),
       );
     },
-    page: (prefix, after, signal) => living().call({ kind: 'page', prefix, after }, { signal }),
-    swap: (changes, signal) => queue.swap(changes, signal),
+    async page(prefix, after, signal) {
+      checkSameFile?.();
+      return living().call({ kind: 'page', prefix, after }, { signal });
+    },
+    async swap(changes, signal) {
+      checkSameFile?.();
+      return queue.swap(changes, signal);
+    },
     drained: () => queue.drained(),
     blocked: () => link?.blocked(),
     async end() {

@@ -1,6 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -197,3 +197,22 @@ async function refuses(
     isClorthoError(error, code),
   );
 }
+
+it.each(['deleted', 'replaced'])(
+  'registers that were %s take nothing that nobody would find',
+  async (how) => {
+    const directory = freshDirectory();
+    const store = await lmdbRegisterStore(directory, { create: true });
+    await cp(directory, `${directory}.copy`, { recursive: true });
+    await rm(directory, { recursive: true });
+    if (how === 'replaced') await rename(`${directory}.copy`, directory);
+    const gone = { code: 'CLORTHO_CORRUPT', message: expect.stringContaining('deleted, moved or replaced') };
+    await expect(
+      store.compareAndSwap([{ key: 'k', expect: 0, value: Uint8Array.of(1) }]),
+    ).rejects.toMatchObject(gone);
+    await expect(store.read(['k'])).rejects.toMatchObject(gone);
+    await expect(lmdbRegisterStore(directory, { create: true })).rejects.toMatchObject(gone);
+    await store.close();
+    await (await lmdbRegisterStore(directory, { create: true })).close();
+  },
+);
