@@ -73,3 +73,18 @@ it('are none of a log, which may never be merged', async () => {
   expect(await objectKeys(backends.objects, 'sst/')).toHaveLength(2);
   await store.close();
 });
+
+it('can all be read in one call, also where each was filled while the shards were fewer', async () => {
+  const options = { ...quiet, ...newBackends(), tuning: { threads: 0, headFileBytes: 200_000 } };
+  await using store = await open('memory:', options);
+  await store.put('first', 'has an object');
+  let last = 0;
+  for (let shards = 2; shards <= 100; shards += 1) {
+    ({ right: last } = await store.splitShard(last, `k${100 + shards}`));
+    // Ever smaller, until the head is full whatever its limit.
+    for (let bytes = 64_000; bytes >= 1000; bytes /= 2)
+      for (const key of 'ab') await store.put(`k${99 + shards}/${bytes}${key}`, randomBytes(bytes));
+  }
+  await using again = await open('memory:', options);
+  expect(text(await again.get('first'))).toBe('has an object');
+});

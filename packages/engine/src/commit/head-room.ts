@@ -16,6 +16,12 @@ import { type StoreView, stateOfShard } from '../view/store-view.ts';
 import { debtOf } from './debt.ts';
 import type { EncodedRows } from './encode-rows.ts';
 
+/**
+ * What the heads of a store share. A head keeps what it took while the shards were fewer, and the n-th oldest was born among n or more: of
+ * a hundred heads, each with half a register at most, all hold 4.4 times as much at worst. That leaves a quarter of a call for the rest.
+ */
+const SHARED_BYTES = CALL_BYTES_MAX / 6;
+
 /** Returns how many bytes of files a head may hold: what was asked for, or what its register takes at no price. */
 export function headFileBytesOf({ supports }: RegisterStore, asked: number | undefined): number {
   return Math.min(asked ?? supports.cheapBytes ?? 0, REGISTER_BYTES_MAX / 2);
@@ -32,7 +38,7 @@ export function filesForHeads(
 ): ReadonlySet<EncodedRows> {
   const chosen = new Set<EncodedRows>();
   if (bytesMax === 0 || !view.shards.some(hasObjects)) return chosen;
-  const most = Math.min(bytesMax, CALL_BYTES_MAX / 2 / view.shards.length);
+  const most = Math.min(bytesMax, SHARED_BYTES / view.shards.length);
   const mergeable = files.filter(({ place }) => place.family.record.kind === 'kv');
   for (const [shard, own] of groupByShard(mergeable)) {
     const state = stateOfShard(view, shard);

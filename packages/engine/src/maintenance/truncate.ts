@@ -24,6 +24,9 @@ import { type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { changeShards } from './change-shards.ts';
 
+/** Each takes 14 bytes of a head, and all heads are read in one call: with more, the store might not be opened again. */
+const HORIZONS_MAX = 100_000;
+
 /** What truncation freed. */
 export interface TruncateResult {
   /** The horizon afterwards. */
@@ -53,6 +56,13 @@ export async function truncateHistory(
   const { manifest, keeper, held, families } = context;
   const records = families.map(({ record }) => record).filter(({ kind }) => kind === 'kv');
   const numbers = records.map(({ number }) => number);
+  if (numbers.length * keeper.view.shards.length > HORIZONS_MAX) {
+    const facts = `families=${numbers.length} shards=${keeper.view.shards.length} max=${HORIZONS_MAX}`;
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `too many families times shards to truncate them all: ${facts}`,
+    );
+  }
   // Which versions are the newest of their keys is known only when they are read: compaction drops the others.
   const droppable = records.filter(({ keepVersions }) => keepVersions === 0).map(({ number }) => number);
   await held.read(); // Pins that cannot be read are found out before anything has changed.

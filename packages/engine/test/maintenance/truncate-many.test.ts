@@ -2,6 +2,7 @@
 import { systemRandom } from '@clortho/base';
 import type { FileEntry, ShardState } from '@clortho/manifest';
 import { expect, it } from 'vitest';
+import { open } from '../../src/index.ts';
 import { type TruncateContext, truncateHistory } from '../../src/maintenance/truncate.ts';
 
 const FILES = 200_000;
@@ -25,4 +26,11 @@ it('drops more files at once than a call takes arguments', async () => {
     filesDropped: FILES,
     bytesFreed: FILES,
   });
+});
+
+it('is refused where the heads could not be read with all their horizons', async () => {
+  const families = Object.fromEntries(Array.from({ length: 1100 }, (_, number) => [`f${number}`, {}]));
+  await using store = await open('memory:', { compaction: 'manual', shards: 98, families });
+  const { timestamp } = await store.put('k', 'v');
+  await expect(store.truncateHistory(timestamp)).rejects.toThrow(/too many families times shards/);
 });
