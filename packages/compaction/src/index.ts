@@ -13,7 +13,7 @@ export {
   type MergeRunOptions,
   TARGET_FILE_BYTES,
 } from './merge/merge-job.ts';
-export { loadExport, type ModuleReference } from './module/load-export.ts';
+export { absoluteReference, loadExport, type ModuleReference } from './module/load-export.ts';
 export {
   appendOperator,
   builtInOperators,

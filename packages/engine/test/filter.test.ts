@@ -1,7 +1,10 @@
 /** Row filters: reads and compaction agree on which rows are there, and until when. */
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { encodeUtf8 } from '@clortho/base';
 import type { RowFilter } from '@clortho/compaction';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { type FamilyOptions, type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, messageOf, rowsOf, text, versionsOf } from './support/answers.ts';
 import { type Backends, newBackends } from './support/backends.ts';
@@ -185,4 +188,21 @@ describe('a row filter that throws', () => {
     );
     await store.close();
   });
+});
+
+it('a module is that of the working directory at the opening, also for a worker that starts later', async () => {
+  const root = await mkdtemp(join(tmpdir(), 'clortho-modules-'));
+  const before = process.cwd();
+  onTestFinished(async () => {
+    process.chdir(before);
+    await rm(root, { recursive: true });
+  });
+  await writeFile(join(root, 'operator.mjs'), 'export const last = (older, newer) => newer;');
+  process.chdir(root);
+  const merge = { module: './operator.mjs', export: 'last', name: 'last', version: 1 };
+  await using store = await open('memory:', { compaction: 'manual', families: { default: { merge } } });
+  process.chdir(before);
+  for (const value of 'abc') await store.family('default').merge('k', value);
+  await store.compact();
+  expect(text(await store.get('k'))).toBe('c');
 });

@@ -36,6 +36,16 @@ export async function loadExport(reference: ModuleReference): Promise<unknown> {
   return exported;
 }
 
+/**
+ * Returns a reference that means the same after the working directory has changed; what is not to a module, as it is.
+ *
+ * @throws what `require.resolve` throws, if the module cannot be found.
+ */
+export function absoluteReference<Reference>(reference: Reference): Reference {
+  const { module, export: name } = (reference ?? {}) as Partial<ModuleReference>;
+  return module === undefined || name === undefined ? reference : { ...reference, module: moduleUrl(module) };
+}
+
 function moduleUrl(specifier: string): string {
   if (/^[a-z]{2,}:/.test(specifier)) return specifier;
   if (isAbsolute(specifier)) return pathToFileURL(specifier).href;

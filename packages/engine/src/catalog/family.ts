@@ -7,6 +7,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ClorthoError, encodeUtf8 } from '@clortho/base';
 import {
+  absoluteReference,
   type CollectorReference,
   type FilterReference,
   loadCollector,
@@ -147,10 +148,11 @@ export async function bindFamily(record: FamilyRecord, options: FamilyOptions = 
   return {
     record,
     operator,
-    operatorReference,
-    filterReference,
+    // Workers load them later, and must find the same.
+    operatorReference: absoluteReference(operatorReference),
+    filterReference: absoluteReference(filterReference),
     collectors,
-    collectorReferences: references,
+    collectorReferences: references.map(absoluteReference),
     rulesWith: (rangeDeletes) => (rangeDeletes === undefined ? plain : { ...plain, rangeDeletes }),
   };
 }
