@@ -263,3 +263,20 @@ it('a compaction is aborted while it waits for another', async () => {
   expect((await first).jobs).toBe(1);
   await store.close();
 });
+
+it('compact is given up while it waits for a merge of the background', async () => {
+  const backends = newBackends();
+  const gate = newGate();
+  const options = { ...backends, refreshMs: 1e9, tuning: { threads: 0 } };
+  await using writer = await open('memory:', { ...options, compaction: 'manual' });
+  for (let key = 0; key < 10; key += 1) await writer.put(`${key}`, 'value');
+  const objects = hookedObjects(backends.objects, (call, key) =>
+    call === 'get' && key.startsWith('sst/') ? gate.wait() : undefined,
+  );
+  await using store = await open('memory:', { ...options, objects });
+  await gate.reached;
+  const code = codeOf(() => store.compact({ signal: AbortSignal.timeout(50) }));
+  const first = await Promise.race([code, systemClock.sleep(2000)]);
+  gate.open();
+  expect(first).toBe('CLORTHO_ABORTED');
+});

@@ -307,7 +307,7 @@ export class Compactor {
         else if (running.length > 0) {
           // The background may merge what came later for as long as somebody writes.
           if (!running.some((job) => jobs.has(job)) && !isAwaited(running)) break;
-          await this.#change();
+          await abortable(this.#change(), signal);
         }
       }
     } finally {
@@ -465,7 +465,7 @@ export class Compactor {
     const { keeper, held: reader, tuning } = this.#context;
     const jobsMax = tuning.jobs ?? JOBS_MAX;
     while (this.#jobs.size >= jobsMax) {
-      await this.#change();
+      await abortable(this.#change(), signal);
       throwIfAborted(signal);
     }
     const state = stateOfShard(keeper.view, place.shard);

@@ -47,6 +47,7 @@ export class Tables {
   readonly #open: BlockCache<OpenFile>;
   readonly #numbers = new Map<string, number>();
   #nextNumber = 0;
+  #openingBytes = 0;
   #sweptAt = SWEPT_FILES_MIN;
 
   /** Creates an empty set. */
@@ -99,11 +100,11 @@ export class Tables {
     );
   }
 
-  /** Tells whether the file is open, or can be without pushing out others. */
+  /** Tells whether the file is open, or can be without pushing out others once those that are being opened are there. */
   hasRoomFor(file: FileEntry): boolean {
     if (this.get(file) !== undefined) return true;
     const { bytesMax, bytes } = this.#open.stats();
-    return bytes + tailWeightOf(file.tailBytes) <= bytesMax;
+    return bytes + this.#openingBytes + tailWeightOf(file.tailBytes) <= bytesMax;
   }
 
   /** Reads past the block cache, for a merge, which owns the bytes: from memory where the file is kept whole, being small and written here lately. */
@@ -146,10 +147,17 @@ export class Tables {
    */
   async open(file: FileEntry): Promise<Sst> {
     const number = this.#numberOf(file.id);
+    // One that is there is read at once: it could be forgotten while anything is waited for.
+    const known = this.#open.get(number);
+    if (known !== undefined) return known.sst();
     const load = async (): Promise<OpenFile> =>
       OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number)));
-    // One that is there is read at once: it could be forgotten while anything is waited for.
-    return (this.#open.get(number) ?? (await this.#open.load(number, load))).sst();
+    this.#openingBytes += tailWeightOf(file.tailBytes);
+    try {
+      return (await this.#open.load(number, load)).sst();
+    } finally {
+      this.#openingBytes -= tailWeightOf(file.tailBytes);
+    }
   }
 
   /**
