@@ -15,7 +15,7 @@
  * - A file without the marker holds nothing else either, or it is refused.
  * - A file with the marker has a durable name, and so have the directories above it: to open it flushes nothing.
  */
-import { stat } from 'node:fs/promises';
+import { stat, statfs } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { ClorthoError, equalBytes } from '@clortho/base';
@@ -41,6 +41,8 @@ const { open } = createRequire(import.meta.url)('lmdb') as typeof Lmdb;
 const GATE = 'registers.gate';
 /** Readers are counted per thread over all processes on the file; LMDB's own default is 126. */
 const READERS_MAX = 1024;
+/** New files and their locks take a fifth of it. */
+const NEW_BYTES = 1024 * 1024;
 
 /**
  * Opens the file at `path`, which LMDB creates if it is missing. Waits for the gate on the calling thread.
@@ -49,6 +51,7 @@ const READERS_MAX = 1024;
  */
 export async function openDatabase(path: string): Promise<Database> {
   if (await isPresent(path)) await checkLmdbFile(path);
+  else await checkRoom(dirname(path));
   const gate = openFileAt(join(dirname(path), GATE));
   return gate.transactionSync(() => {
     const data = openFileAt(path);
@@ -112,6 +115,14 @@ export async function checkMarker(
   writeTo(database, () => {
     data.putSync(MARKER_KEY, MARKER);
   });
+}
+
+/** LMDB maps its lock files before they have blocks: on a full disk, to touch them ends the process. */
+async function checkRoom(directory: string): Promise<void> {
+  const { blocks, bfree, bsize } = await statfs(directory);
+  // Some file systems tell no size at all.
+  if (blocks === 0 || bfree * bsize >= NEW_BYTES) return;
+  throw new ClorthoError('CLORTHO_UNAVAILABLE', `the disk is full: directory=${directory}`);
 }
 
 async function isPresent(path: string): Promise<boolean> {
