@@ -146,5 +146,6 @@ it('a file that travels in the head is not asked of the object store', async () 
   await store.put('first', 'has an object');
   await store.write([1, 2, 3].map((row) => ({ type: 'put', key: keyOf(row), value: valueOf(row) })));
   expect(text(await store.get(keyOf(2)))).toBe(valueOf(2));
-  expect((await store.stats()).objects).toMatchObject({ puts: 1, gets: 0 });
+  // The claim of the store, and the first file.
+  expect((await store.stats()).objects).toMatchObject({ puts: 2, gets: 0 });
 });

@@ -18,7 +18,9 @@ describe('close', () => {
   it('waits for accepted writes, the queued ones too', async () => {
     const backends = newBackends();
     const gate = newGate();
-    const objects = hookedObjects(backends.objects, (call) => (call === 'put' ? gate.wait() : undefined));
+    const objects = hookedObjects(backends.objects, (call, key) =>
+      call === 'put' && key.startsWith('sst/') ? gate.wait() : undefined,
+    );
     const store = await open('memory:', { ...quiet, ...backends, objects, queueBytes: 10 });
     const writes = Array.from({ length: 6 }, (_, index) => codeOf(() => store.put(`k${index}`, 'value')));
     await gate.reached;

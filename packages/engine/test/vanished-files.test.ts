@@ -1,5 +1,5 @@
 /** Scans under way while others replace and delete the files that they read: they go on in a newer view, at their time. */
-import { systemClock } from '@clortho/base';
+import { ClorthoError, systemClock } from '@clortho/base';
 import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import {
@@ -383,4 +383,19 @@ it('a scan that memory answers lets the event loop turn', async () => {
   expect(await rowsOf(store.scan())).toEqual([]);
   for (const reverse of [false, true]) expect(await turnsOfScan(reverse, timestamp)).toBeGreaterThan(5);
   await store.close();
+});
+
+it('a read that the object store refuses does not tell of a lost object', async () => {
+  const backends = newBackends();
+  const options = { ...backends, compaction: 'manual' } as const;
+  await using writer = await open('memory:', options);
+  await writer.put('k', 'v');
+  const objects = hookedObjects(backends.objects, (call) => {
+    if (call === 'get') throw new ClorthoError('CLORTHO_INVALID', 'the bucket is in another region');
+    return undefined;
+  });
+  const events: StoreEvent[] = [];
+  await using store = await open('memory:', { ...options, objects, onEvent: (event) => events.push(event) });
+  await expect(store.get('k')).rejects.toThrow(/another region/);
+  expect(events).toEqual([]);
 });

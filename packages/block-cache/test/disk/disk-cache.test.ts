@@ -322,3 +322,18 @@ describe('limits', () => {
     }
   });
 });
+
+describe('a cache that takes nothing in', () => {
+  it('returns copies all the same', async () => {
+    const { cache } = await opened(16, { bytesMax: 0 });
+    const source = bytesOf(object, 0, 10);
+    (await cache.read(object, 0, 10, async () => source)).fill(0);
+    expectBytes(source, bytesOf(object, 0, 10));
+  });
+
+  it('lets go of a caller whose fetch does not hear the abort', async () => {
+    const { cache } = await opened(16, { bytesMax: 0 });
+    const read = cache.read(object, 0, 10, () => new Promise(() => undefined), AbortSignal.timeout(10));
+    await expect(read).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
+  });
+});

@@ -97,6 +97,7 @@ test(
       expect(removed).toMatchObject({ code: 0, error: '' });
       expect((await call(['scan', '--url', url, '--family', 'clortho-bench'])).out).toBe('');
       expect((await call(['scan', '--url', url])).out).toBe('mine\tvalue\n');
+      expect((await call(['export', '-', '--url', url])).out).not.toContain('clortho-bench');
       expect(namesOf(await bench('--only', 'get', '--entries', '700'))).toEqual(['load', 'get']);
     }),
   60_000,

@@ -14,9 +14,14 @@ test('hexadecimal and base64 take every byte string there and back', () => {
   );
 });
 
-test('UTF-8 takes every well-formed string there and back', () => {
+test('the mark that stands for bytes which were no UTF-8 is refused', () => {
+  expect(() => bytesText({}).parse('b\ufffd')).toThrow(/use --hex/);
+});
+
+test('UTF-8 takes every other well-formed string there and back', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (typed) => {
+      fc.pre(!typed.includes('\ufffd'));
       const text = bytesText({});
       expect(text.format(text.parse(typed))).toBe(typed);
     }),

@@ -229,11 +229,12 @@ async function judgeWorld(run: Run): Promise<string[]> {
   return problems;
 }
 
-/** After two passes nothing is left that nobody refers to. */
+/** After two passes nothing is left that nobody refers to, but the one claim of the store. */
 async function orphansOf({ objects, watch }: World): Promise<string[]> {
   const referenced = await watch.referenced();
   const orphans: string[] = [];
   for await (const { key } of objects.list('')) if (!referenced.has(key)) orphans.push(key);
+  if (orphans.at(-1)?.startsWith('store/') === true) orphans.pop();
   return orphans.map((key) => `an orphan survives two passes of garbage collection: ${key}`);
 }
 

@@ -203,7 +203,9 @@ describe('latencies in stats()', () => {
   it('are zeros where nothing was asked, and have what backends took', async () => {
     const clock = virtualClock();
     const { objects, registers } = newBackends();
-    const slow = hookedObjects(objects, (call) => (call === 'put' ? clock.sleep(40) : undefined));
+    const slow = hookedObjects(objects, (call, key) =>
+      call === 'put' && key.startsWith('sst/') ? clock.sleep(40) : undefined,
+    );
     await using store = await open('memory:', { ...options, clock, objects: slow, registers });
     const before = (await store.stats()).latencies;
     expect(before.commit).toEqual({ count: 0, p50Ms: 0, p99Ms: 0, maxMs: 0 });
@@ -213,7 +215,7 @@ describe('latencies in stats()', () => {
       await clock.advanceUntil(written, 1000);
     }
     const { latencies } = await store.stats();
-    expect(latencies.objectPut).toMatchObject({ count: 3, maxMs: 40 });
+    expect(latencies.objectPut).toMatchObject({ count: before.objectPut.count + 3, maxMs: 40 });
     expect(latencies.commit).toMatchObject({ count: 3, maxMs: 40 });
     expect(latencies.commit.p50Ms).toBeCloseTo(40, 0);
     expect(latencies.registerSwap).toMatchObject({ count: 4, maxMs: 0 });
