@@ -1,10 +1,13 @@
 /** Registers and files that do not belong together: nobody finds an empty store where there is one, and nothing is written over. */
+import { mkdir, rm, symlink } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Register, RegisterStore } from '@clortho/registers';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, messageOf, text } from './support/answers.ts';
 import { contentsOf, newBackends, objectKeys } from './support/backends.ts';
+import { temporaryDirectory } from './support/temporary-directory.ts';
 
 const quiet: OpenOptions = { compaction: 'manual', refreshMs: 1e9, tuning: { threads: 0 } };
 
@@ -72,6 +75,40 @@ it('a store whose creation ended before its claim makes it when it collects', as
   await backends.objects.delete(claims);
   await store.gc();
   expect(await objectKeys(backends.objects, 'store/')).toEqual(claims);
+});
+
+it('and so stops a twin that came before that', async () => {
+  const backends = newBackends();
+  await using store = await open('memory:', { ...quiet, ...backends });
+  await backends.objects.delete(await objectKeys(backends.objects, 'store/'));
+  await using twin = await open('memory:', { ...quiet, ...newBackends(), objects: backends.objects });
+  for (const one of [store, twin]) expect(await codeOf(() => one.gc())).toBe('CLORTHO_INVALID');
+});
+
+it('a handle whose folder was deleted takes no write and collects nothing, but closes', async () => {
+  const directory = join(await temporaryDirectory(), 'store');
+  const store = await open(`file:${directory}`, quiet);
+  await store.put('k', 'v');
+  await (await store.snapshot()).close();
+  await rm(directory, { recursive: true });
+  expect(await codeOf(() => store.put('k', 'w'))).toBe('CLORTHO_CORRUPT');
+  expect(await codeOf(() => store.gc())).toBe('CLORTHO_CORRUPT');
+  await store.close();
+});
+
+it('a store stays in its folder when a link to it is turned elsewhere', async () => {
+  const root = await temporaryDirectory();
+  const link = join(root, 'current');
+  for (const name of ['first', 'second']) await mkdir(join(root, name));
+  await symlink('first', link);
+  const store = await open(`file:${link}`, quiet);
+  expect(store.name).toBe(`file:${link}/objects`);
+  await rm(link);
+  await symlink('second', link);
+  await store.put('k', 'v');
+  await store.close();
+  await using again = await open(`file:${root}/first`, quiet);
+  expect(text(await again.get('k'))).toBe('v');
 });
 
 /** Registers that can be taken back to what they were. */

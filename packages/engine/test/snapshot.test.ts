@@ -502,6 +502,16 @@ describe('files that only a snapshot still reads', () => {
     expect(before.blockCache.entries - after.blockCache.entries).toBe(6);
   });
 
+  it('stay when another one is closed', async () => {
+    await using store = await open('memory:', quiet);
+    await store.put('0', 'first');
+    const other = await store.snapshot();
+    await using _ = await outlived(store);
+    const before = await store.stats();
+    await other.close();
+    expect((await store.stats()).openFiles.entries).toBe(before.openFiles.entries);
+  });
+
   it('count as the memory that they take, however small they are', async () => {
     await using store = await open('memory:', { ...quiet, tableBytes: 100_000 });
     for (let round = 0; round < 10; round += 1) await outlived(store);

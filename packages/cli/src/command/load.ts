@@ -66,7 +66,8 @@ async function load(
   const options = command.optsWithGlobals<LoadOptions>();
   const { format = formatOf(file), delimiter = /\.tsv$/i.test(file) ? '\t' : ',' } = options;
   const source = await openSource(file);
-  const records = readRecords(source.stream, format, delimiter);
+  const wanted = options.value === undefined ? undefined : [options.key, options.value];
+  const records = readRecords(source.stream, format, delimiter, wanted);
   const began = systemClock.monotonic();
   const { total } = source;
   const isSilent = options.json === true || total === undefined;

@@ -21,22 +21,26 @@ export interface SourceRecord {
   readonly json: string | undefined;
 }
 
-/** Yields the records of `source`. `delimiter` separates the columns of CSV. */
+/** Yields the records of `source`. `delimiter` separates the columns of CSV; those that are `wanted`, by default all, need names of their own. */
 export function readRecords(
   source: Readable,
   format: RecordFormat,
   delimiter: string,
+  wanted?: readonly string[],
 ): AsyncGenerator<SourceRecord> {
-  return format === 'csv' ? readCsv(source, delimiter) : readNdjson(source);
+  return format === 'csv' ? readCsv(source, delimiter, wanted) : readNdjson(source);
 }
 
-async function* readCsv(source: Readable, delimiter: string): AsyncGenerator<SourceRecord> {
+async function* readCsv(
+  source: Readable,
+  delimiter: string,
+  wanted: readonly string[] | undefined,
+): AsyncGenerator<SourceRecord> {
   const parser = parse({
-    columns: checkedColumns,
+    columns: (names: string[]) => checkedColumns(names, wanted),
     info: true,
     skip_empty_lines: true,
     delimiter,
-    record_delimiter: ['\r\n', '\n', '\r'],
   });
   const text = Readable.from(textOf(source)).on('error', (error) => parser.destroy(error));
   try {
@@ -50,9 +54,9 @@ async function* readCsv(source: Readable, delimiter: string): AsyncGenerator<Sou
   }
 }
 
-function checkedColumns(names: string[]): string[] {
+function checkedColumns(names: string[], wanted: readonly string[] = names): string[] {
   // Spreadsheets leave columns without a name at the end.
-  const twice = names.find((name, place) => name !== '' && names.indexOf(name) < place);
+  const twice = wanted.find((name) => name !== '' && names.indexOf(name) < names.lastIndexOf(name));
   if (twice === undefined) return names;
   throw new ClorthoError('CLORTHO_INVALID', `two columns have one name: column=${twice}`);
 }
@@ -90,7 +94,7 @@ async function* textOf(source: Readable): AsyncGenerator<string> {
   let decoder: TextDecoder | undefined;
   let lines = 0;
   const decode = (bytes?: Buffer): string => {
-    decoder ??= new TextDecoder(bytes?.[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8', {
+    decoder ??= new TextDecoder(bytes?.[0] === 0xff && (bytes[1] ?? 0xfe) === 0xfe ? 'utf-16le' : 'utf-8', {
       fatal: true,
     });
     try {

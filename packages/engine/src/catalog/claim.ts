@@ -17,7 +17,7 @@ export function claimPlace(objects: ObjectStore, store: string, signal?: AbortSi
 }
 
 /**
- * Returns normally if no other store has claimed the place, and this one has by then.
+ * Claims the place if that was not done, and returns normally if no other store has.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` naming the claim of another one.
  */
@@ -27,13 +27,16 @@ export async function checkSoleClaim(
   signal?: AbortSignal,
 ): Promise<void> {
   let isClaimed = false;
+  let other: string | undefined;
   for await (const { key } of objects.list(CLAIMS, { signal })) {
-    isClaimed = key === CLAIMS + store;
-    if (isClaimed) continue;
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `another store has its files here too, nothing is collected; if it is gone, delete its claim: at=${objects.name} claim=${key}`,
-    );
+    if (key === CLAIMS + store) isClaimed = true;
+    else other = key;
   }
+  // Also beside another one, which would go on collecting otherwise.
   if (!isClaimed) await claimPlace(objects, store, signal);
+  if (other === undefined) return;
+  throw new ClorthoError(
+    'CLORTHO_INVALID',
+    `another store has its files here too, nothing is collected; if it is gone, delete its claim: at=${objects.name} claim=${other}`,
+  );
 }

@@ -1,5 +1,6 @@
 /** From a store URL to its object store and register store. */
 import { realpath } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import type { Clock, Random } from '@clortho/base';
 import { fileObjectStore, memoryObjectStore, type ObjectStore, s3ObjectStore } from '@clortho/object-store';
 import {
@@ -79,7 +80,7 @@ async function openLocation(
         clock,
         random,
       });
-      return { objects, registers };
+      return { objects: { ...objects, name: `file:${resolve(directory, 'objects')}` }, registers };
     }
     case 's3':
       return openS3(location, aws, clock, random);

@@ -204,7 +204,7 @@ async function refuseFilesOfOthers(backends: Backends, signal: AbortSignal | und
   const facts = `at=${objects.name} registers=${registers.name}`;
   throw new ClorthoError(
     'CLORTHO_INVALID',
-    `there are files of a store whose registers are elsewhere, name those in the URL, or delete the files: ${facts}`,
+    `there are files of a store whose registers are elsewhere, name those in the URL, or delete the files, those in ${CLAIMS} too: ${facts}`,
   );
 }
 

@@ -175,10 +175,10 @@ export class PinSession {
     // After a first write that is under way: what it held is let go, and no pin comes after it.
     await this.#inOrder.run(async () => {
       const isWritten = this.#key !== '' && this.#lost === undefined;
-      // Out of reach, it ends by itself when its lease has run out; an observer may have ended it already.
+      // Out of reach or in registers that are gone, it ends by itself when its lease has run out; an observer may have ended it already.
       if (isWritten)
         await this.#writeNow(true).catch((error: unknown) => {
-          if (error !== this.#lost) ignoreUnavailable(error);
+          if (error !== this.#lost && !isClorthoError(error, 'CLORTHO_CORRUPT')) ignoreUnavailable(error);
         });
       this.#lost ??= new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
     });

@@ -140,8 +140,8 @@ export class Snapshot {
     if (this.#closed) return;
     this.#closed = true;
     const { reader, keeper, session } = this.#context;
-    // It may have opened files again that the store was done with.
-    forgetDropped(reader.tables, this.#view, keeper.view);
+    // It may have opened files again that the store was done with. While other snapshots may read them, they leave as caches fill.
+    if (session.size <= 1) forgetDropped(reader.tables, this.#view, keeper.view);
     await session.unpin(this.#pin.id);
   }
 

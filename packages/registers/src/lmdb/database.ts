@@ -119,9 +119,10 @@ export async function checkMarker(
 
 /** LMDB maps its lock files before they have blocks: on a full disk, to touch them ends the process. */
 async function checkRoom(directory: string): Promise<void> {
-  const { blocks, bfree, bsize } = await statfs(directory);
+  const { blocks, bfree, bavail, bsize } = await statfs(directory);
+  const free = process.getuid?.() === 0 ? bfree : bavail;
   // Some file systems tell no size at all.
-  if (blocks === 0 || bfree * bsize >= NEW_BYTES) return;
+  if (blocks === 0 || free * bsize >= NEW_BYTES) return;
   throw new ClorthoError('CLORTHO_UNAVAILABLE', `the disk is full: directory=${directory}`);
 }
 
