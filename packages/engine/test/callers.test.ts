@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { MessageChannel } from 'node:worker_threads';
 import { virtualClock } from '@clortho/testkit';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
 import { codeOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends, objectKeys } from './support/backends.ts';
@@ -87,17 +87,8 @@ it('a signal may serve any number of reads that wait', async () => {
 
 it('a listener that throws is not heard where it was told, and its error is not lost', async () => {
   const caught: unknown[] = [];
-  const { nextTick } = process;
-  const spy = vi.spyOn(process, 'nextTick').mockImplementation((callback, ...args) => {
-    const guarded = (): void => {
-      try {
-        callback(...args);
-      } catch (error) {
-        caught.push(error);
-      }
-    };
-    nextTick(guarded);
-  });
+  process.setUncaughtExceptionCaptureCallback((error) => caught.push(error));
+  onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
   const backends = newBackends();
   const writer = await open('memory:', { ...quiet, ...backends });
   await writer.put('k', 'v');
@@ -111,7 +102,6 @@ it('a listener that throws is not heard where it was told, and its error is not 
   expect(await codeOf(() => store.get('k'))).toBe('CLORTHO_CORRUPT');
   await store.close();
   await new Promise(setImmediate);
-  spy.mockRestore();
   expect(caught).toEqual([mine]);
 });
 
