@@ -233,6 +233,10 @@ function pinsOf(even: Scenario, random: Random): Scenario {
     keeperPauseMsMax: 200,
     writer: { ...even.writer, ...slow(even.writer), delayMsMax: pick(random, [10, 300, 1000]) },
     keeper: { ...even.keeper, ...slow(even.keeper), delayMsMax: pick(random, [10, 300, 1500]) },
+    // Whole passes while a snapshot is being taken.
+    collectors: pick(random, [0, 1]),
+    passes: 60,
+    collector: unhurried(10),
   };
 }
 
