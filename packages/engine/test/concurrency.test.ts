@@ -1,6 +1,6 @@
 /** Many writers, several handles: atomicity, group commit, order, aborts, costs. */
 import { describe, expect, it } from 'vitest';
-import { type OpenOptions, open } from '../src/index.ts';
+import { type MergeOperator, type OpenOptions, open } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
@@ -175,6 +175,34 @@ describe('writers', () => {
     expect([await second, await first]).toEqual(['CLORTHO_ABORTED', 'CLORTHO_ABORTED']);
     await third;
     expect(await rowsOf(store.scan({ atLeast: 'latest' }))).toEqual(['k=before', 'other=fine']);
+    await store.close();
+  });
+
+  it('whose rows meet only once another is aborted do not fail the others of their group', async () => {
+    const backends = newBackends();
+    const gate = newGate();
+    const objects = hookedObjects(backends.objects, (call, key) =>
+      call === 'put' && key.startsWith('sst/') ? gate.wait() : undefined,
+    );
+    const json: MergeOperator = {
+      name: 'json',
+      version: 1,
+      merge: (older, newer) => Buffer.from(JSON.stringify([JSON.parse(`${text(older)}`), text(newer)])),
+    };
+    const store = await open('memory:', { ...quiet, ...backends, objects, families: { n: { merge: json } } });
+    const stop = new AbortController();
+    const codes = Promise.all([
+      codeOf(() => store.put('before', 'v')),
+      codeOf(() => store.family('n').put('k', 'no JSON')),
+      codeOf(() => store.family('n').put('k', '1', { signal: stop.signal })),
+      codeOf(() => store.family('n').merge('k', '2')),
+      codeOf(() => store.put('behind', 'v')),
+    ]);
+    await gate.reached;
+    stop.abort();
+    gate.open();
+    expect(await codes).toEqual(['none', 'none', 'CLORTHO_ABORTED', 'none', 'none']);
+    expect(await rowsOf(store.scan())).toEqual(['before=v', 'behind=v']);
     await store.close();
   });
 

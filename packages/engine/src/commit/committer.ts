@@ -393,24 +393,20 @@ export class Committer {
   ): Promise<void> {
     const { keeper, metrics } = this.#context;
     const token = mintToken(this.#random);
-    let waiting = group;
     let race = 0;
     try {
       let uploads = await uploaded;
       for (; ; race += 1) {
-        const left = withoutAborted(waiting);
+        const left = withoutAborted(group);
         if (left.length === 0) return;
         for (const pending of left) pending.isSent = true;
-        if (left.length < waiting.length) {
-          waiting = left;
-          uploads = await this.#upload(await this.#encoder.encode(rowsOf(left, keeper.view)));
-        }
-        uploads = await this.#fit(waiting, uploads, keeper.view);
-        const result = await this.#tryCommit(waiting, uploads, token);
+        if (left.length < group.length) return await this.#commitRest(left, beganMs);
+        uploads = await this.#fit(group, uploads, keeper.view);
+        const result = await this.#tryCommit(group, uploads, token);
         if (result !== undefined) {
-          for (const { batch } of waiting) batch.done();
-          this.#answers.give(waiting, result);
-          noteCommit(metrics, { beganMs, batches: waiting.length, uploads, races: race });
+          for (const { batch } of group) batch.done();
+          this.#answers.give(group, result);
+          noteCommit(metrics, { beganMs, batches: group.length, uploads, races: race });
           return;
         }
         if (race >= RACES_MAX) {
@@ -420,11 +416,27 @@ export class Committer {
         await keeper.refresh();
       }
     } catch (error) {
-      for (const pending of waiting) pending.reject(error);
-      noteCommit(metrics, { beganMs, batches: waiting.length, uploads: [], races: race, error });
+      for (const pending of group) pending.reject(error);
+      noteCommit(metrics, { beganMs, batches: group.length, uploads: [], races: race, error });
     } finally {
       this.#underway.delete(group);
     }
+  }
+
+  /** Commits what aborts have left of a group; never rejects. Rows may meet now that did not before: if they are refused, in halves. */
+  async #commitRest(rest: readonly Pending[], beganMs: number): Promise<void> {
+    const encoded = this.#encoder.encode(rowsOf(rest, this.#context.keeper.view));
+    const isRefused = await encoded.then(
+      () => false,
+      () => true, // The commit of a batch that is alone has the error.
+    );
+    if (isRefused && rest.length > 1 && !this.#abandoned.signal.aborted) {
+      await this.#commitRest(rest.slice(0, rest.length >> 1), beganMs);
+      await this.#commitRest(rest.slice(rest.length >> 1), beganMs);
+      return;
+    }
+    const uploaded = encoded.then((files) => this.#upload(files));
+    await this.#commit(rest, uploaded, beganMs);
   }
 
   /** Returns the uploads as a swap on top of `view` takes them: rows in its shards, ids above its floors, heads that are not too full. */
