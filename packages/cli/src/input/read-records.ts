@@ -41,6 +41,8 @@ async function* readCsv(
     info: true,
     skip_empty_lines: true,
     delimiter,
+    // Left to itself it takes the end of the first line for that of all: files that were joined have several.
+    record_delimiter: ['\r\n', '\n', '\r'],
   });
   const text = Readable.from(textOf(source)).on('error', (error) => parser.destroy(error));
   try {

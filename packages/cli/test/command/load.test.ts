@@ -141,6 +141,7 @@ test.each([
 
 test.each([
   ['tabs in a .tsv', 'rows.tsv', 'id\tn\nü\t1\n'],
+  ['lines that end in two ways', 'rows.csv', 'id,n\nü,1\r\n'],
   ['two columns of one name that are not wanted', 'rows.csv', 'id,n,x,x\nü,1,2,3\n'],
   ['UTF-16 with its mark', 'rows.csv', Buffer.from('\ufeffid,n\nü,1\n', 'utf16le')],
 ])('CSV with %s', async (_, name, text) => {
