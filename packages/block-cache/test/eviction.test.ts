@@ -5,6 +5,13 @@ import { blockCache } from '../src/index.ts';
 const blocksMax = 500;
 
 describe('eviction', () => {
+  it('deletes a range that ends beyond the last exact integer', () => {
+    const cache = blockCache<number>({ bytesMax: 20, weigh: () => 1 });
+    for (const key of [1, 2, 3, 4, Number.MAX_SAFE_INTEGER]) cache.set(key, 0);
+    cache.deleteRange(Number.MAX_SAFE_INTEGER, 2 ** 53 + 2);
+    expect([cache.get(4), cache.get(Number.MAX_SAFE_INTEGER)]).toEqual([0, undefined]);
+  });
+
   it('keeps a twice-read block while once-read blocks stream through', () => {
     const cache = blockCache<number>({ bytesMax: 20, weigh: () => 1 });
     cache.set(-1, 0);

@@ -33,6 +33,15 @@ const keyOf = (number: number): Uint8Array => encodeUtf8(`key-${number}${'x'.rep
 const valueOf = (bytes: number, fill: number): Uint8Array => new Uint8Array(bytes).fill(fill);
 
 describe('RowCache', () => {
+  it.each([-1, 0.5, 2 ** 32, Number.NaN])(
+    'refuses the space %d, which would be taken for another',
+    (space) => {
+      const cache = new RowCache({ bytesMax: 20_000 });
+      const known = { since: 1, until: 2, mark: 0, value: valueOf(8, 1) };
+      expect(() => put(cache, space, keyOf(1), known)).toThrow(/unsigned 32-bit/);
+    },
+  );
+
   it('gives what was put last for a key and its space, or nothing', () => {
     const step = fc.record({
       kind: fc.constantFrom('put', 'put', 'find', 'find', 'extend', 'remove'),

@@ -163,6 +163,12 @@ describe('warming', () => {
     expectBytes(await cache.get(object, 0, object.bytes), bytesOf(object, 0, object.bytes));
   });
 
+  it('fetches no more at a time than can wait to be written', async () => {
+    const { cache } = await opened(64, { queueBytesMax: 2 * PAGE });
+    expect(await cache.warm(object, fetchOf(object).fetch)).toBe(object.bytes);
+    expect(cache.stats().overflows).toBe(0);
+  });
+
   it('does not fetch what waits to be written', async () => {
     const { cache } = await opened(16);
     const { fetch, asked } = fetchOf(object);

@@ -1,4 +1,7 @@
 /** What DynamoDB answers on its bad days, and what a store makes of it. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { type Clock, type ErrorCode, encodeUtf8, seededRandom } from '@clortho/base';
 import {
   type DynamoDbFault,
@@ -7,6 +10,7 @@ import {
   startDynamoDbServer,
 } from '@clortho/testkit';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { awsFailure } from '../../src/aws-failure.ts';
 import type { CloudCredentials } from '../../src/cloud-options.ts';
 import { checkTable, createTable } from '../../src/dynamodb/create-table.ts';
 import { dynamoDbRegisterStore } from '../../src/dynamodb/dynamodb.ts';
@@ -318,5 +322,22 @@ describe('a table', () => {
     await expect(checkTable(options({ table: 'nowhere' }))).rejects.toMatchObject({
       code: 'CLORTHO_NOT_FOUND',
     });
+  });
+});
+
+describe('what no DynamoDB answers', () => {
+  it.each(['{}', '{"Responses":[{}]}'])('%s does not say that two registers are absent', async (body) => {
+    const other = createServer((_, response) => response.end(body)).listen(0, '127.0.0.1');
+    await once(other, 'listening');
+    await withStore({ endpoint: `http://127.0.0.1:${(other.address() as AddressInfo).port}` }, (store) =>
+      expect(store.read(['a', 'b'])).rejects.toMatchObject({ code: 'CLORTHO_UNAVAILABLE' }),
+    );
+    other.close();
+  });
+
+  it('a route that is lost says that nothing was sent only if there was no connection', () => {
+    const kindOf = (syscall: string): string =>
+      awsFailure('store', Object.assign(new Error('no route'), { code: 'EHOSTUNREACH', syscall })).kind;
+    expect(['connect', 'write', 'read'].map(kindOf)).toEqual(['retryable', 'uncertain', 'uncertain']);
   });
 });
