@@ -18,7 +18,7 @@ catalog:
   fast-check: 4.10.2
   hyparquet: 1.31.5
   hyparquet-compressors: 1.1.2
-  lmdb: 3.5.6
+  lmdb: 3.5.9
   lz4-napi: 2.10.0
   msgpackr: 2.1.3
   piscina: 5.3.2

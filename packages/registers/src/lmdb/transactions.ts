@@ -72,13 +72,29 @@ export function swapGroup(
       }
     });
   } catch (error) {
-    failure ??= encodeFailure(error, 'CLORTHO_OUTCOME_UNKNOWN', 'commit failed');
+    const applied = swaps.filter((_, index) => isApplied(outcomes[index])).flat();
+    failure ??= isUnwritten(database, applied)
+      ? encodeFailure(error, 'CLORTHO_UNAVAILABLE', 'write failed and was undone')
+      : encodeFailure(error, 'CLORTHO_OUTCOME_UNKNOWN', 'commit failed');
   }
   if (withdrawn) return null;
   if (failure === undefined) return outcomes as SwapOutcome[];
   // A swap that lost to another one of the group lost to nothing if that was undone.
   const undecided: SwapOutcome = { failure };
   return early.map((outcome) => outcome ?? undecided);
+}
+
+function isApplied(outcome: SwapOutcome | undefined): boolean {
+  return outcome !== undefined && 'result' in outcome && outcome.result.applied;
+}
+
+/**
+ * Tells whether a commit that failed, on a full disk for one, has left nothing of its changes: the first still fits. Where the failure
+ * was that of the page that decides, LMDB refuses all further reads.
+ */
+function isUnwritten(database: Database, changes: readonly RegisterChange[]): boolean {
+  const first = changes.find(({ value }) => value !== undefined);
+  return first !== undefined && lostOutcome([first], (keys) => readRegisters(database, keys)) === undefined;
 }
 
 /** Returns what keeps a swap from being applied to the registers as `read` finds them, or `undefined`. */

@@ -150,6 +150,16 @@ describe('LMDB registers', () => {
     await again.close();
   });
 
+  it.skipIf(process.platform === 'win32')(
+    'that find no room on the disk are known not to be made',
+    async () => {
+      const script = fileURLToPath(new URL('overflows.mjs', import.meta.url));
+      const limited = ['-c', 'ulimit -f 2048 && exec "$@"', 'sh', process.execPath, script, freshDirectory()];
+      const { stdout } = await promisify(execFile)('sh', limited);
+      expect(JSON.parse(stdout)).toEqual({ code: 'CLORTHO_UNAVAILABLE', versions: [1, 0] });
+    },
+  );
+
   it('are counted right by three processes at once', async () => {
     const directory = freshDirectory();
     const script = fileURLToPath(new URL('increment.mjs', import.meta.url));
