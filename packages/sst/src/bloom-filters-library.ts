@@ -10,6 +10,7 @@
  * - Bytes that hold more values than a filter has are not parsed.
  */
 import { createRequire } from 'node:module';
+import { ClorthoError } from '@clortho/base';
 import type * as Library from 'bloom-filters';
 
 /** Tells whether something was added, or looks as if. */
@@ -18,6 +19,8 @@ export interface Membership {
 }
 
 const HASHES_MAX = 64;
+/** Every hash halves the rate: a lower one takes more of them than are read. */
+const ERROR_RATE_MIN = 1e-18;
 /** The library writes two records with six entries; JSON of many small values would take many times its size. */
 const MARKS_MAX = 16;
 const encoder = new TextEncoder();
@@ -57,6 +60,15 @@ export const bloomFiltersLibrary: {
     return record && { bits: record._size, hashes: record._nbHashes };
   },
 };
+
+/** Throws `CLORTHO_INVALID` unless there are filters with this rate of false positives. */
+export function checkErrorRate(errorRate: number): void {
+  if (errorRate >= ERROR_RATE_MIN && errorRate < 1) return;
+  throw new ClorthoError(
+    'CLORTHO_INVALID',
+    `error rate out of [${ERROR_RATE_MIN}, 1): errorRate=${errorRate}`,
+  );
+}
 
 interface BloomRecord {
   readonly type: 'BloomFilter';

@@ -48,6 +48,7 @@ export class BlockWorkshop {
   /** What the module told last, by number. */
   facts: Float64Array = new Float64Array(0);
   readonly #assembly: Assembly;
+  #isReleased = false;
 
   private constructor(assembly: Assembly) {
     this.#assembly = assembly;
@@ -93,8 +94,10 @@ export class BlockWorkshop {
     };
   }
 
-  /** Gives up the memory. The workshop must not be used afterwards. */
+  /** Gives up the memory. The workshop must not be used afterwards. Idempotent. */
   release(): void {
+    if (this.#isReleased) return;
+    this.#isReleased = true;
     const isKept = spare.length < SPARE_MAX && this.#assembly.memory.buffer.byteLength <= MEMORY_BYTES_KEPT;
     if (isKept) spare.push(this.#assembly);
   }

@@ -5,13 +5,13 @@
  * - A block or file with more than `valuesMax` distinct values says nothing rather than growing without bound.
  */
 import { EMPTY_BYTES } from '@clortho/base';
-import { bloomFiltersLibrary } from '../bloom-filters-library.ts';
+import { bloomFiltersLibrary, checkErrorRate } from '../bloom-filters-library.ts';
 import type { CollectorDefinition } from './collector.ts';
 import { type BytesColumn, bytesReader, elementText } from './column.ts';
 
 /** How large and how exact the filters are. */
 export interface BloomOptions {
-  /** The rate of false positives, in (0, 1). Default 0.01. */
+  /** The rate of false positives, in [1e-18, 1). Default 0.01. */
   readonly errorRate?: number | undefined;
   /** Above this many distinct values, the block or the file has no filter. Default 4,096. */
   readonly valuesMax?: number | undefined;
@@ -26,7 +26,7 @@ export interface ValueSet {
 /**
  * Returns a collector of the values of a column. Costs about 20 µs per distinct value and block.
  *
- * @throws {ClorthoError} `CLORTHO_INVALID` if the column is not one.
+ * @throws {ClorthoError} `CLORTHO_INVALID` if the column is not one, or the rate out of bounds.
  */
 export function bloom(
   name: string,
@@ -34,6 +34,7 @@ export function bloom(
   options: BloomOptions = {},
 ): CollectorDefinition<ValueSet> {
   const { errorRate = 0.01, valuesMax = 4096 } = options;
+  checkErrorRate(errorRate);
   const read = bytesReader(column);
   const encode = (values: ReadonlySet<string>): Uint8Array =>
     values.size === 0 || values.size > valuesMax

@@ -11,7 +11,7 @@ class UntimedRow implements RowPosition {
   keyBytes: Uint8Array = EMPTY_BYTES;
   keyStart = 0;
   keyEnd = 0;
-  readonly endTimestamp: number = NEVER;
+  endTimestamp: number = NEVER;
   kind: RowKind = PUT;
   valueBytes: Uint8Array = EMPTY_BYTES;
   valueStart = 0;
@@ -33,6 +33,7 @@ export function untimed(collector: Collector): Collector {
       shown.keyBytes = row.keyBytes;
       shown.keyStart = row.keyStart;
       shown.keyEnd = row.keyEnd;
+      shown.endTimestamp = row.endTimestamp;
       shown.kind = row.kind;
       shown.valueBytes = row.valueBytes;
       shown.valueStart = row.valueStart;

@@ -7,8 +7,7 @@
  * Invariants:
  * - What the library would loop or allocate by is checked before the library sees it.
  */
-import { ClorthoError } from '@clortho/base';
-import { bloomFiltersLibrary } from '../bloom-filters-library.ts';
+import { bloomFiltersLibrary, checkErrorRate } from '../bloom-filters-library.ts';
 import { corruptSection, type Section } from '../section.ts';
 import type { Filter, FilterFamily } from './filter.ts';
 import type { HashPairs } from './key-hashes.ts';
@@ -18,11 +17,9 @@ export const BLOOM_FILTERS_ID = 2;
 
 const ERROR_RATE = 0.01;
 
-/** Returns the family with the given false-positive rate. Throws `CLORTHO_INVALID` unless it is in (0, 1). */
+/** Returns the family with the given false-positive rate. Throws `CLORTHO_INVALID` unless it is in [1e-18, 1). */
 export function bloomFiltersFamily(errorRate: number = ERROR_RATE): FilterFamily {
-  if (!(errorRate > 0 && errorRate < 1)) {
-    throw new ClorthoError('CLORTHO_INVALID', `error rate out of (0, 1): errorRate=${errorRate}`);
-  }
+  checkErrorRate(errorRate);
   const bitsPerKey = -Math.log2(errorRate) / Math.LN2;
   return {
     name: 'bloom-filters',

@@ -17,8 +17,9 @@
  * Invariants:
  * - A move within a resident block allocates nothing.
  * - After {@link END} the cursor stands before the first or after the last row: a move the other way comes back.
+ * - A load that a move or a release has overtaken moves nothing.
  */
-import { EMPTY_BYTES, systemClock } from '@clortho/base';
+import { ClorthoError, EMPTY_BYTES, systemClock } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { BlockIndex } from '../block-index/block-index.ts';
@@ -88,6 +89,9 @@ export class SstCursor implements BlockCursor {
   #wishRows = 1;
   /** The versions that are still to be shown after {@link loadKey}, the oldest first, if it has entered no block. */
   #picked: Row[] | undefined;
+  /** How many loads are under way, and whether it was released during one: then it serves nobody any more. */
+  #loads = 0;
+  #isDropped = false;
 
   /** Made by {@link Sst.cursor}; returns to `pool`, if there is one, when it is released. */
   constructor(
@@ -188,10 +192,18 @@ export class SstCursor implements BlockCursor {
   }
 
   async load(signal?: AbortSignal): Promise<Step> {
-    if (!this.#waiting) return this.#block === undefined ? END : ROW;
+    if (!this.#waiting) return this.#standing();
     const ordinal = this.#wishOrdinal;
-    if (this.#isPassing) await systemClock.sleep(0, signal);
-    else this.#enter(ordinal, await this.#fetch(ordinal, signal));
+    let block: Block | undefined;
+    this.#loads += 1;
+    try {
+      if (this.#isPassing) await systemClock.sleep(0, signal);
+      else block = await this.#fetch(ordinal, signal);
+    } finally {
+      this.#loads -= 1;
+    }
+    if (this.awaitedBlock !== ordinal || this.#isDropped) return this.#standing();
+    if (block !== undefined) this.#enter(ordinal, block);
     return this.#arrive(ordinal, this.#wish);
   }
 
@@ -203,9 +215,16 @@ export class SstCursor implements BlockCursor {
     const [ordinal, key] = [this.#wishOrdinal, this.#wishKey];
     const isInBlock = this.#waiting && !this.#index.nextBeginsWith(ordinal, key);
     const reading = isInBlock ? this.#blocks.readPassing(ordinal, signal) : undefined;
-    // Without a wait if there is none: blocks are one read only if they are asked for at the same moment.
-    const stored = reading && (await reading);
-    if (stored === undefined) return this.load(signal);
+    let stored: Uint8Array | undefined;
+    this.#loads += 1;
+    try {
+      // Without a wait if there is none: blocks are one read only if they are asked for at the same moment.
+      stored = reading && (await reading);
+    } finally {
+      this.#loads -= 1;
+    }
+    if (stored === undefined || this.awaitedBlock !== ordinal || this.#wishKey !== key)
+      return this.load(signal);
     const versions = this.#blocks.pick(ordinal, stored, key, this.#wishTimestamp);
     this.#leave(this.#endBlock);
     this.#waiting = false;
@@ -218,7 +237,10 @@ export class SstCursor implements BlockCursor {
     this.#ahead.bytesMax = bytes;
   }
 
-  /** Gives the cursor back: it must not be used afterwards. What its positions showed stays valid. */
+  /**
+   * Gives the cursor back: it must not be used afterwards, nor released again. What its positions showed stays valid. A load that is
+   * under way fails with `CLORTHO_CLOSED`.
+   */
   release(): void {
     // In the pool they would keep a block alive that no budget counts.
     this.keyBytes = EMPTY_BYTES;
@@ -231,9 +253,20 @@ export class SstCursor implements BlockCursor {
     this.blocksSkipped = 0;
     this.blocksRead = 0;
     this.#ahead.clear();
+    this.#isDropped ||= this.#loads > 0;
+    if (this.#pool === undefined || this.#isDropped) return;
     // Twice in the pool, it would serve two reads at once.
-    if (this.#pool !== undefined && this.#pool.length < this.#poolMax && !this.#pool.includes(this))
-      this.#pool.push(this);
+    if (this.#pool.length < this.#poolMax && !this.#pool.includes(this)) this.#pool.push(this);
+  }
+
+  /** Returns what the last move came to, for a load that has nothing to complete. */
+  #standing(): Step {
+    if (this.#isDropped) {
+      this.#ahead.clear();
+      throw new ClorthoError('CLORTHO_CLOSED', 'the cursor was released while it loaded');
+    }
+    if (this.#waiting) return BLOCKED;
+    return this.#block === undefined ? END : ROW;
   }
 
   /** Moves to the wish in block `start`, or in the nearest block beyond it that has and may show a row. */

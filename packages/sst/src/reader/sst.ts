@@ -8,6 +8,7 @@
  */
 import type { FileHandle } from 'node:fs/promises';
 import { copyBytes, type Hash64, hashBytes, isClorthoError } from '@clortho/base';
+import { checkAsOf, checkBytes } from '../arguments.ts';
 import type { CollectorDefinition, Statistics } from '../collector/collector.ts';
 import { integerAt } from '../column/integers.ts';
 import { keyStartAt } from '../column/keys.ts';
@@ -179,7 +180,7 @@ export class Sst {
    * Returns the version of a key that is visible at `asOf` (default: latest) if this file were all there is, or
    * `undefined`. Asks the filter first. A merge operand comes as it is.
    *
-   * @throws {ClorthoError} `CLORTHO_CORRUPT`; `CLORTHO_ABORTED`; whatever the source throws.
+   * @throws {ClorthoError} as {@link peek}; `CLORTHO_ABORTED`; whatever the source throws.
    */
   async get(key: Uint8Array, options: SstGetOptions = {}): Promise<Row | undefined> {
     const { asOf = LATEST, signal } = options;
@@ -199,9 +200,11 @@ export class Sst {
   /**
    * Returns what {@link get} does if memory can answer, {@link BLOCKED} if a block must be loaded first.
    *
-   * @throws {ClorthoError} `CLORTHO_CORRUPT`.
+   * @throws {ClorthoError} `CLORTHO_INVALID` for a key that is no bytes or a time that is no number; `CLORTHO_CORRUPT`.
    */
   peek(key: Uint8Array, asOf: number = LATEST): Row | undefined | typeof BLOCKED {
+    checkBytes('key', key);
+    checkAsOf(asOf);
     hashBytes(key, 0, key.length, keyHash);
     if (!this.#tail.filter.mayContain(keyHash.low, keyHash.high)) return undefined;
     const cursor = this.cursor();

@@ -11,13 +11,16 @@
  * Invariants:
  * - Bytes depend on the rows and options alone (and on the LZ4 implementation): equal calls give equal files.
  * - A row out of order is refused before it changes anything; the writer stays usable.
+ * - A collector that throws ends the writer: its statistics would not be those of the rows.
  */
 import { ClorthoError, compareBytes, compareSlices, copyBytes } from '@clortho/base';
+import { checkBytes } from '../arguments.ts';
 import type { EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Block } from '../block/block.ts';
 import { BlockBuilder } from '../block/block-builder.ts';
 import type { ChosenRows } from '../block/chosen-rows.ts';
 import type { Codec } from '../codec/codec.ts';
+import { lz4 } from '../codec/lz4.ts';
 import { none } from '../codec/none.ts';
 import type { Collector } from '../collector/collector.ts';
 import { untimed } from '../collector/untimed.ts';
@@ -41,7 +44,16 @@ import {
   RANGE_DELETES_MAX,
   VALUE_BYTES_MAX,
 } from '../limits.ts';
-import { DELETE, MERGE, NEVER, type RangeDelete, type Row, type RowKind, type RowPosition } from '../row.ts';
+import {
+  DELETE,
+  MERGE,
+  NEVER,
+  PUT,
+  type RangeDelete,
+  type Row,
+  type RowKind,
+  type RowPosition,
+} from '../row.ts';
 import { ByteSink } from '../sink.ts';
 import type { SstSummary } from '../summary.ts';
 import { FileOutput } from './file-output.ts';
@@ -107,8 +119,8 @@ export class SstWriter {
    * A file without timestamps ignores `timestamp`.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if the row does not sort after the one before (key ascending, timestamp
-   *   descending; without timestamps: key ascending), a timestamp is not a safe integer, or key or value are too
-   *   long; `CLORTHO_CLOSED` after {@link finish}.
+   *   descending; without timestamps: key ascending), a timestamp is not a safe integer, the kind is none, or key or
+   *   value are too long or not within their bytes; `CLORTHO_CLOSED` after {@link finish}; what a collector throws.
    */
   append(
     keyBytes: Uint8Array,
@@ -127,6 +139,9 @@ export class SstWriter {
     const valueLength = valueEnd - valueStart;
     if (keyLength > KEY_BYTES_MAX || valueLength > VALUE_BYTES_MAX) throw tooLong(keyLength, valueLength);
     if (!Number.isSafeInteger(time) || !Number.isSafeInteger(endTimestamp)) throw badTime(time, endTimestamp);
+    if (kind !== PUT && kind !== DELETE && kind !== MERGE) throw badKind(kind);
+    if (!isSlice(keyBytes, keyStart, keyEnd)) throw badSlice('key', keyBytes, keyStart, keyEnd);
+    if (!isSlice(valueBytes, valueStart, valueEnd)) throw badSlice('value', valueBytes, valueStart, valueEnd);
     const order = this.#compareWithLast(keyBytes, keyStart, keyEnd);
     if (order < 0 || (order === 0 && time >= this.#lastTimestamp)) throw outOfOrder(this.#rows, order, time);
 
@@ -169,16 +184,18 @@ export class SstWriter {
   }
 
   /**
-   * Appends a block that was made for the codec of this file, copying its bytes: by a {@link BlockMerge}, or for a file without timestamps
-   * by a {@link BlockEncoder}. Its rows come after all that were appended, which is not checked again. Not for files with collectors.
+   * Appends a block as it is, copying its bytes. It was made by a {@link BlockMerge}, or for a file without timestamps
+   * by a {@link BlockEncoder}. Its rows come after all that were appended, which is not checked again.
    *
-   * @throws {ClorthoError} `CLORTHO_CLOSED` after {@link finish}; `CLORTHO_INVALID` if the file has too many blocks.
+   * @throws {ClorthoError} `CLORTHO_CLOSED` after {@link finish}; `CLORTHO_INVALID` if the file has collectors, or too many blocks.
    */
   appendBlock(block: EncodedBlock): void {
     if (this.#finished) throw finishedError();
+    if (this.#collectors.length > 0)
+      throw new ClorthoError('CLORTHO_INVALID', 'collectors cannot see the rows of a whole block');
     this.#flush();
     this.#checkBlocks();
-    const codec = block.isCompressed ? this.#options.codec : none;
+    const codec = block.isCompressed ? lz4 : none;
     const stored = this.#store({ bytes: block.payload, codec });
     this.#index.add(block, { stored, raw: block.rawBytes }, []);
     this.#hashes?.addPairs(block.hashes);
@@ -194,10 +211,8 @@ export class SstWriter {
   /** Appends a row given as an object; see {@link append}. */
   appendRow(row: Row): void {
     const { key, timestamp, endTimestamp = NEVER, kind, value } = row;
-    if (!(key instanceof Uint8Array) || !(value instanceof Uint8Array)) {
-      const facts = `key=${typeof key} value=${typeof value}`;
-      throw new ClorthoError('CLORTHO_INVALID', `key and value of a row are a Uint8Array each: ${facts}`);
-    }
+    checkBytes('key', key);
+    checkBytes('value', value);
     this.append(key, 0, key.length, timestamp, endTimestamp, kind, value, 0, value.length);
   }
 
@@ -226,6 +241,8 @@ export class SstWriter {
     if (this.#finished) throw finishedError();
     const timestamp = this.#options.timestampsAbsent ? 0 : range.timestamp;
     if (!Number.isSafeInteger(timestamp)) throw badTime(timestamp, NEVER);
+    checkBytes('start', range.start);
+    checkBytes('end', range.end);
     if (compareBytes(range.start, range.end) >= 0) {
       throw new ClorthoError('CLORTHO_INVALID', `range delete is empty: timestamp=${timestamp}`);
     }
@@ -405,7 +422,24 @@ export class SstWriter {
   #collect(...row: Parameters<ReusedPosition['set']>): void {
     const position = this.#position;
     position.set(...row);
-    for (const collector of this.#collectors) collector.add(position);
+    try {
+      for (const collector of this.#collectors) collector.add(position);
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #blockStatistics(): Uint8Array[] {
+    try {
+      return this.#collectors.map((collector) => copyBytes(collector.finishBlock()));
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #fail(error: unknown): never {
+    this.#finished = true;
+    throw error;
   }
 
   #count(kind: RowKind, bytes: number): void {
@@ -443,11 +477,7 @@ export class SstWriter {
     this.#checkBlocks();
     builder.encode(this.#sink);
     const size = this.#section(this.#options.codec);
-    this.#index.add(
-      builder.entry(),
-      size,
-      this.#collectors.map((collector) => copyBytes(collector.finishBlock())),
-    );
+    this.#index.add(builder.entry(), size, this.#blockStatistics());
     this.#lastKey = copyBytes(builder.keys.view(), builder.keyOffsets[rows - 1]);
     builder.reset(Math.max(this.#options.blockBytes, 1024), this.#options.memory);
   }
@@ -491,6 +521,19 @@ function outOfOrder(row: number, order: number, timestamp: number): ClorthoError
   );
 }
 
+function isSlice(bytes: Uint8Array, start: number, end: number): boolean {
+  return start >= 0 && start <= end && end <= bytes.length;
+}
+
+function badSlice(name: string, bytes: Uint8Array, start: number, end: number): ClorthoError {
+  const facts = `start=${start} end=${end} length=${bytes.length}`;
+  return new ClorthoError('CLORTHO_INVALID', `the ${name} is not within its bytes: ${facts}`);
+}
+
+function badKind(kind: unknown): ClorthoError {
+  return new ClorthoError('CLORTHO_INVALID', `a row is a PUT, a DELETE or a MERGE: kind=${String(kind)}`);
+}
+
 function badTime(timestamp: number, endTimestamp: number): ClorthoError {
   return new ClorthoError(
     'CLORTHO_INVALID',
@@ -506,5 +549,5 @@ function tooLong(keyBytes: number, valueBytes: number): ClorthoError {
 }
 
 function finishedError(): ClorthoError {
-  return new ClorthoError('CLORTHO_CLOSED', 'the file is finished');
+  return new ClorthoError('CLORTHO_CLOSED', 'the file is finished, or one of its collectors has failed');
 }

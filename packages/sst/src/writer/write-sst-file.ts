@@ -58,6 +58,7 @@ export async function writeSstFile(
     // A loop that awaits every row of an array would cost more than writing it.
     if (Symbol.asyncIterator in rows) {
       for await (const row of rows) {
+        throwIfAborted(signal);
         writer.appendRow(row);
         if (writer.pendingBytes >= CHUNK_BYTES) await write();
       }

@@ -65,6 +65,13 @@ export function resolveWriterOptions(options: SstWriterOptions): ResolvedWriterO
   if (!Number.isInteger(salt) || salt < 0 || salt > 0xffff_ffff) {
     throw new ClorthoError('CLORTHO_INVALID', `salt is not an unsigned 32-bit number: salt=${salt}`);
   }
+  for (const { name, version } of collectors) {
+    if (typeof name === 'string' && typeof version === 'number') continue;
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `a collector has a name and a version: name=${name} version=${version}`,
+    );
+  }
   const names = new Set(collectors.map((collector) => collector.name));
   if (names.size !== collectors.length || names.size > COLLECTORS_MAX) {
     throw new ClorthoError(

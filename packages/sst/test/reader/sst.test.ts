@@ -53,7 +53,7 @@ it('a row of `get` stays when the key that was asked for changes', async () => {
 
 it('text is no key, and no value', () => {
   const row = { key: 'ant', timestamp: 1, kind: PUT, value: 'one' } as unknown as Row;
-  expect(() => encodeSst([row])).toThrow(/a Uint8Array each/);
+  expect(() => encodeSst([row])).toThrow(/expected a Uint8Array/);
 });
 
 it('a scan shows no older version in the place of one that has ended', async () => {
