@@ -17,6 +17,37 @@ export function shared<T extends AbortSignal | undefined>(signal: T): T {
   return signal;
 }
 
+/** Who waits on each signal. */
+const listenersOf = new WeakMap<AbortSignal, Set<() => void>>();
+
+/**
+ * Calls `listener`, which must not throw, when `signal` aborts; not if it has already. A signal itself looks at all its listeners
+ * for each that comes or goes, which takes seconds where ten thousand calls share it: here they are one.
+ */
+export function addAbortListener(signal: AbortSignal | undefined, listener: () => void): void {
+  if (signal === undefined || signal.aborted) return;
+  const others = listenersOf.get(signal);
+  if (others !== undefined) {
+    others.add(listener);
+    return;
+  }
+  listenersOf.set(signal, new Set([listener]));
+  shared(signal).addEventListener('abort', callListeners, { once: true });
+}
+
+/** Forgets a listener of {@link addAbortListener}. With the last one, nothing is left on the signal. */
+export function removeAbortListener(signal: AbortSignal | undefined, listener: () => void): void {
+  const listeners = signal && listenersOf.get(signal);
+  if (signal === undefined || listeners?.delete(listener) !== true || listeners.size > 0) return;
+  listenersOf.delete(signal);
+  signal.removeEventListener('abort', callListeners);
+}
+
+function callListeners(this: AbortSignal): void {
+  for (const listener of listenersOf.get(this) ?? []) listener();
+  listenersOf.delete(this);
+}
+
 /** Returns the options of a call of the AWS SDK that `signal` aborts. */
 export function sendOptions(signal: AbortSignal | undefined): { readonly abortSignal?: AbortSignal } {
   return signal === undefined ? {} : { abortSignal: shared(signal) };
@@ -48,8 +79,8 @@ export function abortable<T>(
       if (mayAbort()) reject(abortedError(signal));
     };
     if (signal.aborted) onAbort();
-    shared(signal).addEventListener('abort', onAbort, { once: true });
-    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort));
+    addAbortListener(signal, onAbort);
+    work.then(resolve, reject).finally(() => removeAbortListener(signal, onAbort));
   });
 }
 
@@ -65,12 +96,12 @@ export async function withEither<T>(
   const onSecond = (): void => either.abort(second.reason);
   if (first.aborted) onFirst();
   if (second.aborted) onSecond();
-  shared(first).addEventListener('abort', onFirst, { once: true });
-  shared(second).addEventListener('abort', onSecond, { once: true });
+  addAbortListener(first, onFirst);
+  addAbortListener(second, onSecond);
   try {
     return await work(either.signal);
   } finally {
-    first.removeEventListener('abort', onFirst);
-    second.removeEventListener('abort', onSecond);
+    removeAbortListener(first, onFirst);
+    removeAbortListener(second, onSecond);
   }
 }

@@ -5,7 +5,7 @@
  * - What is in use stays within the limit; only an amount above the whole limit gets more, once nothing else is in use.
  * - Nobody is overtaken: a small amount waits behind a large one. Who was aborted while waiting holds up no one.
  */
-import { abortedError, shared, throwIfAborted } from './abort.ts';
+import { abortedError, addAbortListener, removeAbortListener, throwIfAborted } from './abort.ts';
 
 /** See the module. */
 export interface Budget {
@@ -69,13 +69,13 @@ export function budget(limit: number): Budget {
         const waiter: Waiter = {
           amount,
           admit: () => {
-            signal?.removeEventListener('abort', onAbort);
+            removeAbortListener(signal, onAbort);
             enter?.();
             resolve();
           },
         };
         queue.add(waiter);
-        shared(signal)?.addEventListener('abort', onAbort, { once: true });
+        addAbortListener(signal, onAbort);
       });
     },
     give(amount) {

@@ -5,7 +5,7 @@
  * - `now()` is for labels and timestamps; durations are measured with `monotonic()`.
  * - An aborted sleep leaves no timer behind.
  */
-import { abortedError, shared } from './abort.ts';
+import { abortedError, addAbortListener, removeAbortListener } from './abort.ts';
 
 /** How a sleep is meant. */
 export interface SleepOptions {
@@ -87,10 +87,10 @@ function sleepOnce(
       reject(abortedError(signal));
     };
     const timer = setTimeout(() => {
-      signal?.removeEventListener('abort', onAbort);
+      removeAbortListener(signal, onAbort);
       resolve();
     }, ms);
     if (options?.background === true) timer.unref();
-    shared(signal)?.addEventListener('abort', onAbort, { once: true });
+    addAbortListener(signal, onAbort);
   });
 }

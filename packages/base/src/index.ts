@@ -1,5 +1,14 @@
 /** The public names of `@clortho/base`. */
-export { abortable, abortedError, sendOptions, shared, throwIfAborted, withEither } from './abort.ts';
+export {
+  abortable,
+  abortedError,
+  addAbortListener,
+  removeAbortListener,
+  sendOptions,
+  shared,
+  throwIfAborted,
+  withEither,
+} from './abort.ts';
 export { type Budget, budget } from './budget.ts';
 export {
   compareBytes,

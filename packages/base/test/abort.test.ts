@@ -1,6 +1,12 @@
 import { getEventListeners } from 'node:events';
 import { expect, test } from 'vitest';
-import { abortedError, throwIfAborted, withEither } from '../src/index.ts';
+import {
+  abortedError,
+  addAbortListener,
+  removeAbortListener,
+  throwIfAborted,
+  withEither,
+} from '../src/index.ts';
 
 test('no signal and a quiet signal let the call go on', () => {
   expect(() => throwIfAborted()).not.toThrow();
@@ -31,3 +37,18 @@ test.each([0, 1])(
     expect(both.flatMap(({ signal }) => getEventListeners(signal, 'abort'))).toEqual([]);
   },
 );
+
+test('listeners that share a signal are one of it, called in order unless they were removed', () => {
+  const stop = new AbortController();
+  const called: number[] = [];
+  const listeners = [0, 1, 2, 3].map((number) => () => {
+    called.push(number);
+    if (number === 0) removeAbortListener(stop.signal, listeners[2]!);
+  });
+  for (const listener of listeners) addAbortListener(stop.signal, listener);
+  expect(getEventListeners(stop.signal, 'abort')).toHaveLength(1);
+  removeAbortListener(stop.signal, listeners[1]!);
+  stop.abort();
+  addAbortListener(stop.signal, listeners[1]!);
+  expect([called, getEventListeners(stop.signal, 'abort')]).toEqual([[0, 3], []]);
+});

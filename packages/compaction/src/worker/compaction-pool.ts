@@ -8,7 +8,14 @@
  * comes up at all, as in a bundle, everything runs here: the process is warned once.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
-import { abortedError, ClorthoError, shared, systemClock, throwIfAborted } from '@clortho/base';
+import {
+  abortedError,
+  addAbortListener,
+  ClorthoError,
+  removeAbortListener,
+  systemClock,
+  throwIfAborted,
+} from '@clortho/base';
 import { executeMerge } from '../merge/execute-merge.ts';
 import type { MergeIo, MergeJob, MergeResult, MergeRunOptions } from '../merge/merge-job.ts';
 import type { CompactionFile } from '../strategy/compaction-file.ts';
@@ -198,8 +205,8 @@ function untilAborted<T>(task: Promise<T>, signal: AbortSignal | undefined): Pro
   if (signal === undefined) return task;
   return new Promise((resolve, reject) => {
     const onAbort = (): void => reject(abortedError(signal));
-    shared(signal).addEventListener('abort', onAbort, { once: true });
-    task.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort));
+    addAbortListener(signal, onAbort);
+    task.then(resolve, reject).finally(() => removeAbortListener(signal, onAbort));
     if (signal.aborted) onAbort();
   });
 }

@@ -4,7 +4,7 @@
  * Invariants:
  * - Work that has begun is waited for. Whoever gives up before it is their turn is told at once; their work never begins.
  */
-import { abortedError, shared, throwIfAborted } from '@clortho/base';
+import { abortedError, addAbortListener, removeAbortListener, throwIfAborted } from '@clortho/base';
 
 /** See the module. */
 export class KeyedOrder {
@@ -18,10 +18,10 @@ export class KeyedOrder {
   run<T>(key: string, work: () => Promise<T>, patience?: AbortSignal): Promise<T> {
     return new Promise((resolve, reject) => {
       const giveUp = (): void => reject(abortedError(patience));
-      shared(patience)?.addEventListener('abort', giveUp, { once: true });
+      addAbortListener(patience, giveUp);
       const turn = this.#last.get(key) ?? Promise.resolve();
       const mine = turn.then(() => {
-        patience?.removeEventListener('abort', giveUp);
+        removeAbortListener(patience, giveUp);
         throwIfAborted(patience);
         return work();
       });

@@ -7,7 +7,14 @@
  * Invariants:
  * - A call that ended leaves no listener behind. After `close` there is no timer, either.
  */
-import { abortedError, type Clock, ClorthoError, isClorthoError, shared } from '@clortho/base';
+import {
+  abortedError,
+  addAbortListener,
+  type Clock,
+  ClorthoError,
+  isClorthoError,
+  removeAbortListener,
+} from '@clortho/base';
 
 interface Call {
   readonly endMs: number;
@@ -38,7 +45,7 @@ export class Deadlines {
     if (signal?.aborted === true) throw abortedError(signal);
     const call: Call = { endMs: this.#clock.monotonic() + this.#ms, abort: new AbortController() };
     const onAbort = (): void => call.abort.abort(signal?.reason);
-    shared(signal)?.addEventListener('abort', onAbort, { once: true });
+    addAbortListener(signal, onAbort);
     this.#calls.add(call);
     this.#watch();
     try {
@@ -49,7 +56,7 @@ export class Deadlines {
       throw error;
     } finally {
       this.#calls.delete(call);
-      signal?.removeEventListener('abort', onAbort);
+      removeAbortListener(signal, onAbort);
     }
   }
 

@@ -4,7 +4,7 @@
  * Invariants:
  * - A wait that ended has left no listener and no timer behind.
  */
-import { type Clock, shared, throwIfAborted } from '@clortho/base';
+import { addAbortListener, type Clock, removeAbortListener, throwIfAborted } from '@clortho/base';
 
 /** A reason of its own for every abort would take longer than the wait. */
 const OVER = 'over';
@@ -49,7 +49,7 @@ export class Pulse {
     const wait = new AbortController();
     const onAbort = (): void => wait.abort(OVER);
     this.#waits.set(wait, topic);
-    shared(signal)?.addEventListener('abort', onAbort, { once: true });
+    addAbortListener(signal, onAbort);
     try {
       await this.#clock.sleep(Math.max(WAIT_MS_MIN, ms), wait.signal);
     } catch (error) {
@@ -57,7 +57,7 @@ export class Pulse {
       if (!wait.signal.aborted) throw error;
     } finally {
       this.#waits.delete(wait);
-      signal?.removeEventListener('abort', onAbort);
+      removeAbortListener(signal, onAbort);
     }
   }
 }

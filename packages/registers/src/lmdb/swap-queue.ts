@@ -9,7 +9,7 @@
  * - At most one group is with the thread, and what waits is bounded in number and bytes.
  * - A swap that ends as `CLORTHO_UNAVAILABLE` or `CLORTHO_ABORTED` is not applied, not even later.
  */
-import { abortedError, type Clock, ClorthoError, shared } from '@clortho/base';
+import { abortedError, addAbortListener, type Clock, ClorthoError, removeAbortListener } from '@clortho/base';
 import type { RegisterChange, SwapResult } from '../register-store.ts';
 import type { Deadlines } from './deadlines.ts';
 import { decodeFailure, GROUP_WAITING, GROUP_WITHDRAWN, moveGroup, type SwapOutcome } from './messages.ts';
@@ -134,7 +134,7 @@ export function swapQueue(
             group.delete(swap);
             bytesQueued -= bytes;
             clearDeadline();
-            signal?.removeEventListener('abort', onAbort);
+            removeAbortListener(signal, onAbort);
             if (outcome instanceof Error) reject(outcome);
             else if ('failure' in outcome) reject(decodeFailure(outcome.failure));
             else resolve(outcome.result);
@@ -143,7 +143,7 @@ export function swapQueue(
         const clearDeadline = limits.set(() => withdraw(swap, lockedError(path), () => mayBeApplied(path)));
         // A swap that is being written is decided in a moment: its outcome is worth more than a quick answer.
         const onAbort = (): void => withdraw(swap, abortedError(signal), undefined);
-        shared(signal)?.addEventListener('abort', onAbort, { once: true });
+        addAbortListener(signal, onAbort);
         waiting.add(swap);
         if (!sending) start();
       });

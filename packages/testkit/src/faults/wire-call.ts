@@ -1,5 +1,5 @@
 /** Calls as a wire carries them: the work, and what its caller is told when something comes between. */
-import { abortedError, ClorthoError, shared } from '@clortho/base';
+import { abortedError, addAbortListener, ClorthoError, removeAbortListener } from '@clortho/base';
 import type { CallSubject } from './fault.ts';
 
 /** A call and how to perform it. */
@@ -37,7 +37,7 @@ export function withAbort<T>(journey: Promise<T>, { aborted, signal }: WireCall<
       if (aborted === 'CLORTHO_ABORTED') reject(abortedError(signal));
       else reject(new ClorthoError(aborted, 'the call was aborted on its way', { cause: signal.reason }));
     };
-    shared(signal).addEventListener('abort', onAbort, { once: true });
-    journey.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort));
+    addAbortListener(signal, onAbort);
+    journey.then(resolve, reject).finally(() => removeAbortListener(signal, onAbort));
   });
 }
