@@ -11,6 +11,7 @@
 import { dirname } from 'node:path';
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { checkMarker, closeDatabase, type Database, openDatabase } from './database.ts';
+import { beforeExit } from './exit-guard.ts';
 import {
   encodeFailure,
   GROUP_BEGUN,
@@ -25,10 +26,10 @@ import { readPage, readRegisters, swapGroup } from './transactions.ts';
 
 await serve(parentPort as MessagePort, workerData as ThreadStart);
 
-async function serve(port: MessagePort, { path, groupState }: ThreadStart): Promise<void> {
+async function serve(port: MessagePort, { path, groupState, exitWords }: ThreadStart): Promise<void> {
   let database: Database;
   try {
-    database = await openDatabase(path);
+    database = await beforeExit(exitWords, () => openDatabase(path));
   } catch (error) {
     const failure = encodeFailure(
       error,
@@ -57,7 +58,7 @@ async function serve(port: MessagePort, { path, groupState }: ThreadStart): Prom
   };
   const answer = async ({ id, request }: NumberedRequest): Promise<ThreadReply> => {
     try {
-      return { id, result: await perform(request) };
+      return { id, result: await beforeExit(exitWords, () => perform(request)) };
     } catch (error) {
       return { id, failure: encodeFailure(error, 'CLORTHO_UNAVAILABLE', 'LMDB failed') };
     }

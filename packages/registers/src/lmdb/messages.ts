@@ -41,6 +41,8 @@ export interface ThreadStart {
   readonly path: string;
   /** The state of the group that was sent last: one 32-bit word. */
   readonly groupState: Int32Array;
+  /** See `exit-guard.ts`. */
+  readonly exitWords: Int32Array;
 }
 
 /** A request of the store's thread. */

@@ -9,9 +9,10 @@
  * - The thread keeps the process alive only while a call waits, through the timer of its deadline.
  */
 import { existsSync } from 'node:fs';
-import { isMainThread, Worker } from 'node:worker_threads';
-import { abortedError, ClorthoError, shared } from '@clortho/base';
+import { Worker } from 'node:worker_threads';
+import { abortedError, addAbortListener, ClorthoError, removeAbortListener } from '@clortho/base';
 import type { Deadlines } from './deadlines.ts';
+import { guardExit, newExitWords } from './exit-guard.ts';
 import {
   decodeFailure,
   parcelOf,
@@ -80,8 +81,14 @@ interface Call {
 }
 
 /** Starts an LMDB thread on a file. */
-export function threadLink(start: ThreadStart, limits: Deadlines, begin: StartWorker): ThreadLink {
-  const worker = begin(start);
+export function threadLink(
+  start: Omit<ThreadStart, 'exitWords'>,
+  limits: Deadlines,
+  begin: StartWorker,
+): ThreadLink {
+  const exitWords = newExitWords();
+  const worker = begin({ ...start, exitWords });
+  worker.once('exit', guardExit(exitWords));
   const calls = new Map<number, Call>();
   const waiters = new Set<() => void>();
   let lastId = 0;
@@ -92,9 +99,7 @@ export function threadLink(start: ThreadStart, limits: Deadlines, begin: StartWo
 
   const setOverdue = (change: 1 | -1): void => {
     overdue += change;
-    if (overdue === 1 && change === 1 && isMainThread) process.on('exit', endProcess);
     if (overdue > 0) return;
-    process.off('exit', endProcess);
     for (const resolve of waiters) resolve();
     waiters.clear();
   };
@@ -147,7 +152,7 @@ export function threadLink(start: ThreadStart, limits: Deadlines, begin: StartWo
       const clearDeadline = patient ? undefined : limits.set(() => giveUp(lockedError(start.path)));
       const release = (): void => {
         clearDeadline?.();
-        signal?.removeEventListener('abort', onAbort);
+        removeAbortListener(signal, onAbort);
       };
       const entry: Call = {
         overdue: false,
@@ -158,7 +163,7 @@ export function threadLink(start: ThreadStart, limits: Deadlines, begin: StartWo
         },
       };
       calls.set(id, entry);
-      shared(signal)?.addEventListener('abort', onAbort, { once: true });
+      addAbortListener(signal, onAbort);
       const parcel = parcelOf(request);
       worker.postMessage({ id, request: parcel.request }, parcel.memory);
     });
@@ -184,12 +189,4 @@ export function lockedError(path: string): ClorthoError {
   const message =
     'the registers gave no answer in time: another process holds their lock, or the disk is slow';
   return new ClorthoError('CLORTHO_UNAVAILABLE', `${message}: file=${path}`);
-}
-
-/**
- * A thread that waits for LMDB's lock cannot be ended, and Node waits for all threads when a process exits. The
- * process has said that it is done; without this it would stay until the other process goes on.
- */
-function endProcess(): void {
-  process.kill(process.pid, 'SIGKILL');
 }

@@ -160,6 +160,15 @@ describe('LMDB registers', () => {
     },
   );
 
+  it.each(['exit', 'throw'])('that are being written keep no process from ending by %s', async (how) => {
+    const script = fileURLToPath(new URL('exits.mjs', import.meta.url));
+    for (let round = 0; round < 3; round += 1) {
+      const limits = { timeout: 15_000, killSignal: 'SIGKILL' } as const;
+      const ended = promisify(execFile)(process.execPath, [script, freshDirectory(), how], limits);
+      await expect(ended).rejects.toMatchObject({ code: 7, signal: null });
+    }
+  });
+
   it('are counted right by three processes at once', async () => {
     const directory = freshDirectory();
     const script = fileURLToPath(new URL('increment.mjs', import.meta.url));
