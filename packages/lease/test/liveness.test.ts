@@ -1,5 +1,6 @@
 /** What must go on, whatever others do. */
 import { ClorthoError } from '@clortho/base';
+import type { RegisterChange, RegisterStore } from '@clortho/registers';
 import { describe, expect, it } from 'vitest';
 import {
   decodeLease,
@@ -50,6 +51,79 @@ it.each([300, 600, 900])(
     expect(world.clock.pending).toBe(0);
   },
 );
+
+describe('a resource is free', () => {
+  it('for the next short run of a name that once crashed', async () => {
+    const world = simulated();
+    const wire = cuttable(world.registers);
+    const crashed = await world.start('job', { registers: wire.registers });
+    wire.cut();
+    for (const token of [1, 2, 3]) {
+      const run = await world.start('job');
+      expect((await run.tryAcquire('x'))?.token).toBe(token);
+      await run.close();
+    }
+    await world.pass(crashed.close());
+  });
+
+  it('although its claim arrives just as that is being made void', async () => {
+    const world = simulated();
+    let isDelaying = true;
+    let late: readonly RegisterChange[] | undefined;
+    const registers: RegisterStore = {
+      ...world.registers,
+      async compareAndSwap(changes, options) {
+        if (changes[0]?.key !== resourceKey('x')) return world.registers.compareAndSwap(changes, options);
+        if (isDelaying) {
+          late ??= changes;
+          throw new ClorthoError('CLORTHO_OUTCOME_UNKNOWN', 'no answer');
+        }
+        await world.registers.compareAndSwap(late!);
+        return world.registers.compareAndSwap(changes, options);
+      },
+    };
+    const [a, b] = [await world.start('a', { registers }), await world.start('b')];
+    await expect(world.pass(a.tryAcquire('x'))).rejects.toThrow(code('CLORTHO_OUTCOME_UNKNOWN'));
+    isDelaying = false;
+    expect((await world.pass(b.acquire('x', { waitMs: 5000 }))).valid).toBe(true);
+    await world.pass(Promise.all([a.close(), b.close()]));
+  });
+
+  it('soon after an outage in which many were released', async () => {
+    const world = simulated();
+    let isCut = false;
+    const registers: RegisterStore = {
+      ...world.registers,
+      async compareAndSwap(changes, options) {
+        if (isCut && changes[0]?.key !== sessionKey('a'))
+          throw new ClorthoError('CLORTHO_UNAVAILABLE', 'cut off');
+        return world.registers.compareAndSwap(changes, options);
+      },
+    };
+    const [a, b] = [await world.start('a', { registers }), await world.start('b')];
+    const names = Array.from({ length: 300 }, (_, number) => `r${number}`);
+    const leases = await Promise.all(names.map((name) => a.acquire(name)));
+    isCut = true;
+    await world.pass(Promise.all(leases.map((lease) => lease.release())));
+    isCut = false;
+    await world.clock.advance(2 * TIMES.renewMs);
+    expect(await Promise.all(names.map((name) => b.tryAcquire(name)))).not.toContain(undefined);
+    await world.pass(Promise.all([a.close(), b.close()]));
+  });
+
+  it('once the campaign of its leader is aborted', async () => {
+    const world = simulated();
+    const [a, b] = [await world.start('a'), await world.start('b')];
+    const stop = new AbortController();
+    const terms = a.campaign('leader', { signal: stop.signal });
+    const term = (await terms.next()).value!;
+    stop.abort();
+    expect(term.signal.aborted).toBe(true);
+    expect((await world.pass(b.acquire('leader'))).token).toBe(2);
+    expect((await world.pass(terms.next())).done).toBe(true);
+    await world.pass(Promise.all([a.close(), b.close()]));
+  });
+});
 
 describe('what one process says or writes', () => {
   it.each([{ weight: 2 as unknown as string }, { note: 'n'.repeat(20_000) }])(

@@ -175,7 +175,7 @@ class Reconciler {
     try {
       const serving = this.#work(lease, leaving);
       const late = whenAborted(leaving, patience.signal).then(() =>
-        pause(this.#session.clock, handOverMs, patience.signal, this.#session.signal),
+        pause(this.#session.clock, handOverMs, patience.signal, undefined),
       );
       await Promise.race([serving, late]);
       // One that is late is told by the end of its lease, and its errors are still looked at.

@@ -7,12 +7,12 @@
  * - At most one term of a resource is valid at a time, and its token is higher than that of every term before.
  * - However the loop is left, the term that it had is released.
  */
-import { type Clock, isClorthoError } from '@clortho/base';
+import { addAbortListener, type Clock, isClorthoError, removeAbortListener } from '@clortho/base';
 import type { Lease, LossReason } from '../lease/lease.ts';
 
 /** Options of `LeaseSession.campaign`. */
 export interface CampaignOptions {
-  /** Ends the campaign; it is not an error. */
+  /** Ends the campaign, and releases its term; it is not an error. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -37,10 +37,18 @@ export async function* campaign(
       if (isEnd(error, candidate, signal)) return;
       throw error;
     }
+    let released: Promise<void> | undefined;
+    const resign = (): void => {
+      released = term.release();
+      released.catch(() => undefined); // It is awaited when the loop comes back.
+    };
+    addAbortListener(signal, resign);
     try {
+      if (signal?.aborted === true) return;
       yield term;
     } finally {
-      await term.release();
+      removeAbortListener(signal, resign);
+      await (released ?? term.release());
     }
     // A loop that leads for no time at all must not starve the others of its process.
     await candidate.clock.sleep(0);

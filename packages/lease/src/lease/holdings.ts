@@ -15,7 +15,7 @@
  * - Whoever is told that one lease ended with the session finds all others ended, too.
  * - Nothing but a claim makes a lease, and a claim of a generation that is over makes none.
  */
-import { ClorthoError, isClorthoError, withEither } from '@clortho/base';
+import { ClorthoError, isClorthoError, limiter, withEither } from '@clortho/base';
 import { resourceKey, sessionKey } from '../record/keys.ts';
 import { isPassing, isUnreadable, type RegisterLine } from '../record/register-line.ts';
 import type { LeaseEvent } from '../session/lease-event.ts';
@@ -63,8 +63,8 @@ export type Look =
 type Change = Pick<LeaseRecord, 'owner' | 'token'> & Partial<Pick<LeaseRecord, 'next'>>;
 
 const NOT_FREE: Look = { lease: undefined, silenceMs: undefined };
-/** How many debts are looked after in the time of one renewal. */
-const DEBTS_PER_BEAT = 16;
+/** How many resources are looked at, or given away, at once: renewals wait for the same registers. */
+const AT_ONCE_MAX = 256;
 /** The version that a debt expects of which nothing can be on its way. */
 const NOTHING_SENT = -1;
 const OFFERS_MAX = 1024;
@@ -77,6 +77,7 @@ export class Holdings implements LeaseHost {
   readonly #debts = new Map<string, number>();
   readonly #kept: KeptForHeirs;
   readonly #order = new KeyedOrder();
+  readonly #places = limiter(AT_ONCE_MAX);
   /** Why all leases ended last. */
   #endedBy: LossReason = 'expired';
 
@@ -107,7 +108,9 @@ export class Holdings implements LeaseHost {
   async tryAcquire(resource: string, signal: AbortSignal, patience?: AbortSignal): Promise<Look> {
     if (this.#held.has(resource)) return NOT_FREE;
     const look = (): Promise<Look> => this.#tryAcquire(resource, signal);
-    return withEither(signal, patience, (either) => this.#order.run(resource, look, either));
+    return withEither(signal, patience, (either) =>
+      this.#order.run(resource, () => this.#places.run(look, either), either),
+    );
   }
 
   async #tryAcquire(resource: string, signal: AbortSignal): Promise<Look> {
@@ -177,6 +180,16 @@ export class Holdings implements LeaseHost {
     for (const lease of this.#held.values()) this.#end(lease, reason);
   }
 
+  /** Frees the resources of leases that ended with the session, as far as the registers can be reached. */
+  async free(leases: readonly HeldLease[]): Promise<void> {
+    try {
+      for (const { resource, version, token } of leases)
+        await this.#swap(resource, version, { owner: undefined, token }, undefined);
+    } catch (error) {
+      if (!isPassing(error)) throw error;
+    }
+  }
+
   endNow(lease: HeldLease): void {
     this.#end(lease, this.#endedBy);
   }
@@ -216,13 +229,12 @@ export class Holdings implements LeaseHost {
   }
 
   /**
-   * Looks after a few debts. What cannot be reached stays one, what cannot be read does not.
+   * Looks after the debts, one by one. What cannot be reached stays one, what cannot be read does not.
    *
    * @throws {ClorthoError} what else the registers say.
    */
   async payDebts(signal: AbortSignal): Promise<void> {
-    const due = [...this.#debts].slice(0, DEBTS_PER_BEAT);
-    for (const [resource, version] of due) {
+    for (const [resource, version] of new Map(this.#debts)) {
       try {
         await this.#order.run(resource, () => this.#payDebt(resource, version, signal));
       } catch (error) {
@@ -247,7 +259,9 @@ export class Holdings implements LeaseHost {
       // Beyond the version that it expects, nothing that is on its way can land. Whose it is has to be over even so.
       const isOurs = owner !== undefined && isSame(owner, me);
       const isFree = (): Promise<boolean> => this.#isFree(owner, me, key, signal);
-      if (isOurs || (seen <= version && (await isFree()))) await this.#swap(resource, seen, next, signal);
+      const isDue = isOurs || (seen <= version && (await isFree()));
+      // What moved the register meanwhile may be the very claim that was on its way.
+      if (isDue && !(await this.#swap(resource, seen, next, signal))) return;
     }
     this.#debts.delete(resource);
     this.#holder.wake(resource);
@@ -273,8 +287,9 @@ export class Holdings implements LeaseHost {
   async #giveAway(lease: HeldLease, next: Change): Promise<void> {
     const { resource, version } = lease;
     const { signal } = this.#holder;
+    const swap = (): Promise<boolean> => this.#swap(resource, version, next, signal);
     try {
-      await this.#order.run(resource, () => this.#swap(resource, version, next, signal));
+      await this.#order.run(resource, () => this.#places.run(swap, signal));
     } catch (error) {
       if (signal.aborted) return;
       this.#debts.set(resource, version);
@@ -283,7 +298,12 @@ export class Holdings implements LeaseHost {
   }
 
   /** Swaps a resource register; in doubt, it is a debt. */
-  async #swap(resource: string, expect: number, next: Change, signal: AbortSignal): Promise<boolean> {
+  async #swap(
+    resource: string,
+    expect: number,
+    next: Change,
+    signal: AbortSignal | undefined,
+  ): Promise<boolean> {
     const { line, mintNonce } = this.#holder;
     const value = encodeLease({ next: undefined, ...next, nonce: mintNonce() });
     try {

@@ -30,7 +30,7 @@ import {
 import type { RegisterStore } from '@clortho/registers';
 import { type CampaignOptions, campaign } from '../election/campaign.ts';
 import { Holdings, type Look } from '../lease/holdings.ts';
-import type { Lease, LossReason } from '../lease/lease.ts';
+import type { HeldLease, Lease, LossReason } from '../lease/lease.ts';
 import { waitFor } from '../lease/wait-for.ts';
 import { type ListedLease, type ListOptions, listLeases } from '../listing/list-leases.ts';
 import { checkedName, checkedResource } from '../record/keys.ts';
@@ -225,7 +225,7 @@ export class LeaseSession implements AsyncDisposable {
   /**
    * Yields a lease for every term of this process as the only one, one after the other: a leader election. A term ends
    * with its lease; what the loop leaves valid is released when it asks for the next, or ends. The iteration ends when
-   * `signal` aborts or the session is closed.
+   * `signal` aborts or the session is closed, and so does the term.
    *
    * @throws {ClorthoError} as {@link LeaseSession.acquire}, but for the two above.
    */
@@ -263,14 +263,15 @@ export class LeaseSession implements AsyncDisposable {
 
   /**
    * Ends the session. All leases are lost at once, as `closed`, and others may take them when this returns: it is one
-   * write, however many there are. Where the registers cannot be reached, others wait for a duration as after a crash.
+   * write, however many there are, or one each within a duration after a crash of this name. Where the registers cannot be reached, others wait for a duration as after a crash.
    * Idempotent.
    */
   close(): Promise<void> {
     if (this.#closing === undefined) {
       const isOwnWill = this.#ended === undefined;
+      const held = [...this.#holdings.held.values()];
       // First of all: those who are told of the end may close, too.
-      this.#closing = Promise.resolve().then(() => this.#close(isOwnWill));
+      this.#closing = Promise.resolve().then(() => this.#close(isOwnWill, held));
       this.#end('closed', undefined);
     }
     return this.#closing;
@@ -300,10 +301,10 @@ export class LeaseSession implements AsyncDisposable {
     if (signal?.aborted === true) onAbort();
   }
 
-  async #close(isOwnWill: boolean): Promise<void> {
+  async #close(isOwnWill: boolean, held: readonly HeldLease[]): Promise<void> {
     await this.#loops;
     try {
-      if (isOwnWill) await this.#register.end();
+      if (isOwnWill && (await this.#register.end()) === 'unsettled') await this.#holdings.free(held);
     } finally {
       this.#line.close();
     }

@@ -141,8 +141,11 @@ export class SessionRegister {
     }
   }
 
-  /** Ends the generation, so that others need not wait. Gives up where the registers cannot be reached. */
-  async end(): Promise<'ended' | 'unreachable' | 'lost'> {
+  /**
+   * Ends the generation, so that others need not wait. Gives up where the registers cannot be reached. `unsettled`: it has ended, but
+   * an earlier one may not have, and others cannot tell the leases of the two apart.
+   */
+  async end(): Promise<'ended' | 'unsettled' | 'unreachable' | 'lost'> {
     const { line } = this.#options;
     if (this.#record === undefined) return 'lost';
     for (let attempt = 1; attempt <= TRIES_MAX; attempt += 1) {
@@ -153,7 +156,7 @@ export class SessionRegister {
       const change = { key: this.#key, expect: this.#version, value: encodeSession(next) };
       try {
         const outcome = await line.settle(change);
-        if (outcome.applied) return 'ended';
+        if (outcome.applied) return isAllOver(next) ? 'ended' : 'unsettled';
         if (this.#adopt(outcome.register) !== undefined) return 'lost';
       } catch (error) {
         if (isPassing(error)) return 'unreachable';
