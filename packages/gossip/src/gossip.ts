@@ -80,7 +80,7 @@ export class Gossip {
   #sleepUntil = 0;
   #seedFailures = 0;
   #leaveAcksWanted = LEAVE_ACKS;
-  #onLeaveAck: (() => void) | undefined;
+  #endGoodbye: (() => void) | undefined;
   #left: Promise<void> | undefined;
   #closed: Promise<void> | undefined;
 
@@ -117,7 +117,7 @@ export class Gossip {
       handle: (message, sender, origin) => {
         if (this.#closing.signal.aborted) return;
         this.#core.handle(message, sender, origin);
-        if (this.#core.leaveAcks >= this.#leaveAcksWanted) this.#onLeaveAck?.();
+        if (this.#core.leaveAcks >= this.#leaveAcksWanted) this.#endGoodbye?.();
         this.#rearm();
       },
     });
@@ -134,7 +134,7 @@ export class Gossip {
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` for wrong options; `CLORTHO_UNAVAILABLE` if the address cannot be used or no
    *   seed answered within `joinTimeoutMs`; `CLORTHO_CONFLICT` if a later start of this name is known, or the generation
-   *   is further ahead than others believe, or they know as many members as may be; `CLORTHO_ABORTED`; what the source of seeds throws.
+   *   is further from those of the others than is believed, or they know as many members as may be; `CLORTHO_ABORTED`; what the source of seeds throws.
    */
   static async join(options: GossipOptions): Promise<Gossip> {
     const complete = completeOptions(options);
@@ -262,7 +262,10 @@ export class Gossip {
     };
   }
 
-  /** Says good-bye, waits until some members know or a second has passed, and closes. Leaving twice is leaving once. */
+  /**
+   * Says good-bye, waits until some members know or a second has passed, and closes. Leaving twice is leaving once. Lazy values that
+   * have not gone out, and large ones that nobody has fetched, are lost.
+   */
   leave(): Promise<void> {
     this.#left ??= this.#sayGoodbye();
     return this.#left;
@@ -285,7 +288,7 @@ export class Gossip {
     this.#rearm();
     this.#leaveAcksWanted = Math.min(LEAVE_ACKS, this.#reachable().length);
     const over = new AbortController();
-    this.#onLeaveAck = () => over.abort();
+    this.#endGoodbye = () => over.abort();
     if (this.#core.leaveAcks < this.#leaveAcksWanted) await this.#pause(LEAVE_MS_MAX, over.signal);
     return this.close();
   }
@@ -434,6 +437,7 @@ export class Gossip {
   async #end(): Promise<void> {
     this.#closing.abort(abortedError());
     this.#sleep?.abort();
+    this.#endGoodbye?.();
     for (const watch of this.#watches) watch.end();
     await this.#endpoint.close();
   }
@@ -462,11 +466,13 @@ export class Gossip {
   /** Whoever is told of a start that it believes speaks of it in its answer. */
   #throwIfRefused(): void {
     const { isStopped, isAccepted } = this.#core.membership;
-    if (isAccepted && !isStopped) return;
+    const believesNobody =
+      this.#core.counters.itemsAbsurd > 0 && this.members().every(({ name }) => name === this.name);
+    if (isAccepted && !isStopped && !believesNobody) return;
     const { name } = this;
     const problem = isStopped
       ? 'a later start of this name is known'
-      : 'the members do not believe the generation, or there are too many';
+      : 'the generation is too far from those of the members, or there are too many';
     throw new ClorthoError(
       'CLORTHO_CONFLICT',
       `${problem}: name=${name} generation=${this.#options.generation}`,

@@ -64,6 +64,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ObservedM
         failure = error;
       }
     }
+    throwIfAborted(options.signal);
     throw new ClorthoError('CLORTHO_UNAVAILABLE', `no seed answered: seeds=${addresses.length}`, {
       cause: failure,
     });

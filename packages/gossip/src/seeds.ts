@@ -1,5 +1,5 @@
 /** Where to find members: a list, a function, or whatever knows the addresses of running processes. */
-import { ClorthoError } from '@clortho/base';
+import { abortable, ClorthoError } from '@clortho/base';
 import { isAddress } from './item/limits.ts';
 
 /** Knows addresses, such as those in the sessions of a lease service. */
@@ -31,7 +31,7 @@ export async function findSeeds(
   shuffled: (addresses: readonly string[]) => string[],
   signal: AbortSignal | undefined,
 ): Promise<string[]> {
-  const all = await listOf(seeds, signal);
+  const all = await abortable(listOf(seeds, signal), signal);
   if (all.length > 0 && !all.some(isAddress))
     throw new ClorthoError('CLORTHO_INVALID', `seeds are host:port: seed=${all[0]}`);
   return shuffled([...new Set(all)].filter((address) => address !== own && isAddress(address))).slice(
@@ -40,8 +40,8 @@ export async function findSeeds(
   );
 }
 
-function listOf(seeds: Seeds, signal: AbortSignal | undefined): Promise<readonly string[]> {
+async function listOf(seeds: Seeds, signal: AbortSignal | undefined): Promise<readonly string[]> {
   if (typeof seeds === 'function') return seeds(signal);
   if ('addresses' in seeds) return seeds.addresses(signal);
-  return Promise.resolve(seeds);
+  return seeds;
 }

@@ -76,6 +76,16 @@ describe('members', () => {
     expect(seenBy(a)).toEqual(['a alive']);
   });
 
+  it('that start with a generation so far behind that they believe nobody are refused', async () => {
+    await members.join('a', { generation: 2 ** 47 });
+    await expect(members.join('b', { generation: 7 })).rejects.toThrow(coded('CLORTHO_CONFLICT'));
+  });
+
+  it('are refused a key that is text: there would be no secret', async () => {
+    const keyring = ['x'.repeat(32) as never];
+    await expect(members.join('a', { keyring })).rejects.toThrow(coded('CLORTHO_INVALID'));
+  });
+
   it('see who goes without a word, and who comes back', async () => {
     const [a, b] = [await members.join('a'), await members.join('b'), await members.join('c')];
     const events: string[] = [];
@@ -381,7 +391,7 @@ describe('a watch', () => {
   });
 
   it('yields that keys are gone of a member that started again without them', async () => {
-    const [a, b] = [await members.join('a'), await members.join('b', { generation: 1 })];
+    const [a, b] = [await members.join('a', { generation: 1 }), await members.join('b', { generation: 1 })];
     b.set('shard', 7);
     await members.pass(500);
     const watch = a.watch({ prefix: 'shard' });
@@ -546,6 +556,13 @@ describe('joining', () => {
     await members.pass(500);
     const seeds = [full.address, second.address];
     await expect(members.join('c', { seeds })).rejects.toThrow(coded('CLORTHO_CONFLICT'));
+  });
+
+  it('does not wait for ever for a source of seeds', async () => {
+    const joining = members.join('a', { seeds: () => new Promise(() => undefined), joinTimeoutMs: 200 });
+    const refused = expect(joining).rejects.toThrow(coded('CLORTHO_UNAVAILABLE'));
+    await members.pass(300);
+    await refused;
   });
 
   it('ends when it is aborted, and so does the membership', async () => {

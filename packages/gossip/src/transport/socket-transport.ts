@@ -118,9 +118,13 @@ class SocketTransport implements Transport {
     const { host, port } = parseAddress(address);
     this.counters.datagramsSent += 1;
     this.counters.datagramBytesSent += packet.length;
-    this.#udp.send(packet, port, host, (error) => {
-      if (error !== null) this.counters.socketErrors += 1;
-    });
+    // Anybody can send from port 0, and to answer there would throw.
+    if (port === 0) this.counters.socketErrors += 1;
+    else {
+      this.#udp.send(packet, port, host, (error) => {
+        if (error !== null) this.counters.socketErrors += 1;
+      });
+    }
   }
 
   async ask(

@@ -58,6 +58,9 @@ export class Keyring {
    * @throws {ClorthoError} `CLORTHO_INVALID` if it is not 32 bytes or the ring is full.
    */
   install(key: Uint8Array): number {
+    // Of a string, the ring would keep no bytes at all.
+    if (!(key instanceof Uint8Array))
+      throw new ClorthoError('CLORTHO_INVALID', `a key is a Uint8Array: key=${typeof key}`);
     if (key.length !== KEY_BYTES)
       throw new ClorthoError('CLORTHO_INVALID', `a key has ${KEY_BYTES} bytes: bytes=${key.length}`);
     const id = keyId(key);

@@ -39,6 +39,11 @@ describe('a transport over sockets', () => {
     expect(left.counters).toMatchObject({ datagramsSent: 1, datagramBytesSent: 5 });
   });
 
+  it('counts an answer to port 0, from which anybody can send, and does not throw', () => {
+    left.send('127.0.0.1:0', bytes('hello'));
+    expect(left.counters.socketErrors).toBe(1);
+  });
+
   it('carries a question and its answers, of any size in between', async () => {
     const large = new Uint8Array(2 ** 20).fill(1);
     answerWith((packet) => [packet, large, new Uint8Array(0)]);
