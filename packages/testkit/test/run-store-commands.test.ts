@@ -135,6 +135,43 @@ describe('a difference', () => {
     );
   });
 
+  it('is a scan that never ends', async () => {
+    const endless: Fault = () => ({
+      async *scan() {
+        for (;;) yield { key, value: key, timestamp: 5 };
+      },
+    });
+    const run = runStoreCommands([write], {
+      open: modelStore({ fault: endless }),
+      model: referenceModel(),
+      time: 'external',
+    });
+    await expect(run).rejects.toThrow('disagree at audit: the latest of default');
+  });
+
+  it('is a snapshot that does not outlast truncation, whether or not a command reads it', async () => {
+    const unpinned: Fault = (store, model) => ({
+      async snapshot() {
+        const asOf = model.lastTimestamp;
+        return { ...(await store.snapshot()), scan: (given) => store.scan({ ...given, asOf }) };
+      },
+    });
+    const commands: StoreCommand[] = [write, { type: 'snapshot' }, write, { type: 'truncate' }];
+    const run = runStoreCommands(commands, {
+      open: modelStore({ fault: unpinned }),
+      model: referenceModel(),
+      time: 'external',
+    });
+    await expect(run).rejects.toThrow(/command 3: .*, after which default in snapshot 0/);
+  });
+
+  it('leaves the commands as they were, whatever the store does to them', async () => {
+    const commands = structuredClone([write]);
+    const open = modelStore({ rewrite: (operations) => (operations as ModelOperation[]).splice(0) });
+    await runStoreCommands(commands, { open, model: referenceModel(), time: 'external' });
+    expect(commands).toEqual([write]);
+  });
+
   it('is a timestamp that does not move on', async () => {
     const open = modelStore({ fault: () => ({ write: async () => ({ timestamp: 7 }) }) });
     const run = runStoreCommands([write, write], {

@@ -9,6 +9,18 @@ describe('a virtual clock', () => {
     expect([clock.now(), clock.monotonic()]).toEqual([5_001_500, 71.5]);
   });
 
+  it('stands still while somebody sleeps for no time, but not for ever', async () => {
+    const clock = virtualClock();
+    const work = async (): Promise<void> => {
+      for (const ms of [1, 0, 0, 1]) await clock.sleep(ms);
+    };
+    expect([await clock.advanceUntil(work(), 60_000), clock.monotonic()]).toEqual([true, 2]);
+    const spin = async (): Promise<void> => {
+      while (clock.monotonic() < 5) await clock.sleep(0);
+    };
+    await Promise.all([spin(), clock.advance(3)]);
+  });
+
   it('fires due sleeps in order of their ends, each at its own time', async () => {
     const clock = virtualClock();
     const fired: string[] = [];

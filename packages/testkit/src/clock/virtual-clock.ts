@@ -9,11 +9,12 @@
  * - Sleeps fire in the order in which they end; those that end together fire in the order of their calls.
  * - When a sleep fires, the clock shows the time at which it ends, and what it woke runs until it waits
  *   again before the next one fires: a sleep begun by a woken task fires in the same advance if it is due.
- * - An aborted sleep is forgotten at once. A sleep of zero takes one turn of the event loop and no advance.
+ * - An aborted sleep is forgotten at once. A sleep of zero takes one turn of the event loop and no advance; time stands
+ *   still for it, up to a thousand times in a row.
  */
 // oxlint-disable-next-line no-restricted-imports -- no time passes: a turn only lets woken tasks run on
 import { setImmediate as turn } from 'node:timers/promises';
-import { abortedError, type Clock, ClorthoError } from '@clortho/base';
+import { abortedError, addAbortListener, type Clock, ClorthoError, removeAbortListener } from '@clortho/base';
 
 /** A {@link Clock} driven by its test; see {@link virtualClock}. */
 export interface VirtualClock extends Clock {
@@ -52,6 +53,8 @@ interface Sleep {
   readonly wake: () => void;
 }
 
+/** Whoever sleeps for no time more often than this at one moment may be waiting for time to pass. */
+const TURNS_MAX = 1000;
 const EPOCH_MICROS_DEFAULT = 1_704_067_200_000_000;
 
 /** Returns a clock that stands still until {@link VirtualClock.advance}. */
@@ -60,6 +63,7 @@ export function virtualClock(options: VirtualClockOptions = {}): VirtualClock {
   let epochMicros = options.epochMicros ?? EPOCH_MICROS_DEFAULT;
   let monotonicMs = startMs;
   let advancing = false;
+  let yielding = 0;
   const sleeps = new Set<Sleep>();
 
   const nextSleep = (): Sleep | undefined => {
@@ -69,13 +73,23 @@ export function virtualClock(options: VirtualClockOptions = {}): VirtualClock {
   };
 
   // A turn of the event loop ends only when no microtask is left: one settles chains of any length.
-  const moveTo = async (endMs: number, isDone: () => boolean): Promise<void> => {
+  const settle = async (): Promise<void> => {
     await turn();
+    for (let turns = 1; yielding > 0 && turns < TURNS_MAX; turns += 1) await turn();
+  };
+  const yieldTurn = async (): Promise<void> => {
+    yielding += 1;
+    await turn();
+    yielding -= 1;
+  };
+
+  const moveTo = async (endMs: number, isDone: () => boolean): Promise<void> => {
+    await settle();
     for (let next = nextSleep(); !isDone() && next !== undefined && next.endMs <= endMs; next = nextSleep()) {
       monotonicMs = next.endMs;
       sleeps.delete(next);
       next.wake();
-      await turn();
+      await settle();
     }
     if (!isDone()) monotonicMs = endMs;
   };
@@ -109,8 +123,8 @@ export function virtualClock(options: VirtualClockOptions = {}): VirtualClock {
           reject(abortedError(signal));
           return;
         }
-        if (ms <= 0) {
-          resolve(turn());
+        if (!(ms > 0)) {
+          resolve(yieldTurn());
           return;
         }
         const onAbort = (): void => {
@@ -118,12 +132,12 @@ export function virtualClock(options: VirtualClockOptions = {}): VirtualClock {
           reject(abortedError(signal));
         };
         const wake = (): void => {
-          signal?.removeEventListener('abort', onAbort);
+          removeAbortListener(signal, onAbort);
           resolve();
         };
         const sleep: Sleep = { endMs: monotonicMs + ms, wake };
         sleeps.add(sleep);
-        signal?.addEventListener('abort', onAbort, { once: true });
+        addAbortListener(signal, onAbort);
       }),
     advance: (ms) => move(ms, () => false),
     async advanceUntil(work, ms) {

@@ -15,7 +15,7 @@
 import { setMaxListeners } from 'node:events';
 import { Agent, createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { type Clock, systemClock, throwIfAborted } from '@clortho/base';
+import { type Clock, ClorthoError, systemClock, throwIfAborted } from '@clortho/base';
 import { forward, readWhole, type WholeReply, type WholeRequest } from './forward.ts';
 import { operationName } from './operation-name.ts';
 import type { ProxiedRequest, ProxyFault } from './proxy-fault.ts';
@@ -64,6 +64,8 @@ export interface FaultProxy {
 export async function startFaultProxy(options: FaultProxyOptions): Promise<FaultProxy> {
   const { clock = systemClock } = options;
   const target = new URL(options.target);
+  if (target.protocol !== 'http:' || target.pathname !== '/')
+    throw new ClorthoError('CLORTHO_INVALID', `a target is http://host:port: target=${options.target}`);
   const agent = new Agent({ keepAlive: true });
   const closing = new AbortController();
   setMaxListeners(0, closing.signal); // Any number of requests may be held back.

@@ -5,10 +5,10 @@
  *     get, getMany, scan, history       of the latest, or near a commit of the past
  *     snapshot, snapshotGet, snapshotScan, snapshotClose      snapshots stay open until closed or reopened
  *     truncate       history, up to near a commit of the past; of the latest by default
- *     compact        must change no answer
+ *     compact        must change no answer; open snapshots are read after it, and after truncate
  *     reopen         closes snapshots and store, and opens the store again
  *     advance        moves the clock
- *     (the end)      an audit: every family at every commit, every key's history
+ *     (the end)      an audit: every family in every snapshot and at every commit, every key's history
  *
  * Invariants:
  * - Store and model see the same operations in the same order; nothing runs concurrently.

@@ -29,6 +29,9 @@ interface PastRead {
   readonly expect: () => unknown;
 }
 
+/** So many rows more than expected show what is wrong: a broken scan may never end. */
+const SURPLUS_MAX = 8;
+
 /** One run: a store, its model, and the snapshots open on both. */
 export class Session {
   readonly #run: StoreCommandsRun;
@@ -47,12 +50,17 @@ export class Session {
 
   /** Closes the snapshots and the store. */
   async close(): Promise<void> {
-    for (const { store } of this.#snapshots.splice(0)) await store.close();
-    await this.#store.close();
+    try {
+      for (const { store } of this.#snapshots.splice(0)) await store.close();
+    } finally {
+      await this.#store.close();
+    }
   }
 
   /** Performs one command on both. @throws {Error} if they answer differently. */
-  async perform(command: StoreCommand, what: string): Promise<void> {
+  async perform(given: StoreCommand, what: string): Promise<void> {
+    // Commands are run again as they shrink, and printed: a store may do as it likes with what it is given.
+    const command = structuredClone(given);
     const model = this.#model;
     const store = this.#store;
     switch (command.type) {
@@ -112,11 +120,7 @@ export class Session {
         const { family, scan } = command;
         const snapshot = this.#snapshot(command.snapshot);
         if (snapshot === undefined) return undefined;
-        return compare(
-          what,
-          () => snapshot.model.scan(family, scan),
-          () => rowsOf(snapshot.store.scan({ ...scan, family })),
-        );
+        return compareScan(what, snapshot, family, scan);
       }
       case 'snapshotClose': {
         const snapshot = this.#snapshot(command.snapshot);
@@ -127,14 +131,16 @@ export class Session {
       case 'truncate': {
         const timestamp = this.#time(command.at) ?? model.lastTimestamp;
         this.#readUpTo = Math.max(this.#readUpTo, timestamp);
-        return compare(
+        await compare(
           what,
           () => model.truncate(timestamp),
           () => discard(store.truncateHistory(timestamp)),
         );
+        return this.#auditSnapshots(`${what}, after which`);
       }
       case 'compact':
-        return perform(what, () => store.compact());
+        await perform(what, () => store.compact());
+        return this.#auditSnapshots(`${what}, after which`);
       case 'split': {
         const { split } = store;
         if (split === undefined) return undefined;
@@ -151,8 +157,9 @@ export class Session {
     }
   }
 
-  /** Reads everything that can be read: every family at every commit, and the history of every key. */
+  /** Reads everything that can be read: every family in every snapshot and at every commit, and the history of every key. */
   async audit(): Promise<void> {
+    await this.#auditSnapshots('audit:');
     const model = this.#model;
     for (const family of model.families) {
       await this.#scan(`audit: the latest of ${family}`, family, {}, undefined);
@@ -168,6 +175,13 @@ export class Session {
           undefined,
         );
       }
+    }
+  }
+
+  async #auditSnapshots(when: string): Promise<void> {
+    for (const [index, snapshot] of this.#snapshots.entries()) {
+      for (const family of this.#model.families)
+        await compareScan(`${when} ${family} in snapshot ${index}`, snapshot, family, {});
     }
   }
 
@@ -203,12 +217,7 @@ export class Session {
     return Promise.all(reads.map(({ expect }) => answerOf(expect)));
   }
 
-  async #compareRead(
-    what: string,
-    asOf: number | undefined,
-    expect: () => unknown,
-    ask: () => Promise<unknown>,
-  ): Promise<void> {
+  async #compareRead(what: string, asOf: number | undefined, expect: () => unknown, ask: Ask): Promise<void> {
     await compare(what, expect, ask);
     if (asOf === undefined) return;
     this.#pastReads.push({ asOf, expect });
@@ -220,7 +229,7 @@ export class Session {
       what,
       asOf,
       () => this.#model.scan(family, scan, asOf),
-      () => rowsOf(this.#store.scan({ ...scan, family, asOf })),
+      (expected) => rowsOf(this.#store.scan({ ...scan, family, asOf }), expected),
     );
   }
 
@@ -228,7 +237,7 @@ export class Session {
     return compare(
       what,
       () => this.#model.history(family, key, from, to),
-      () => entriesOf(this.#store.history(key, { family, from, to })),
+      (expected) => entriesOf(this.#store.history(key, { family, from, to }), expected),
     );
   }
 
@@ -245,8 +254,25 @@ export class Session {
   }
 }
 
-async function compare(what: string, expect: () => unknown, ask: () => Promise<unknown>): Promise<void> {
-  requireEqual(what, await answerOf(expect), await answerOf(ask));
+/** Asks the store, knowing how many rows or entries the model has for it. */
+type Ask = (expected: number) => Promise<unknown>;
+
+async function compare(what: string, expect: () => unknown, ask: Ask): Promise<void> {
+  let count = 0;
+  const expected = await answerOf(() => {
+    const answer = expect();
+    if (Array.isArray(answer)) count = answer.length;
+    return answer;
+  });
+  requireEqual(what, expected, await answerOf(() => ask(count)));
+}
+
+function compareScan(what: string, snapshot: OpenSnapshot, family: string, scan: ModelScan): Promise<void> {
+  return compare(
+    what,
+    () => snapshot.model.scan(family, scan),
+    (expected) => rowsOf(snapshot.store.scan({ ...scan, family }), expected),
+  );
 }
 
 function requireEqual(what: string, expected: Answer, found: Answer): void {
@@ -265,15 +291,21 @@ function perform(what: string, effect: () => Promise<unknown>): Promise<void> {
 }
 
 // A store may tell more than is compared.
-async function rowsOf(rows: AsyncIterable<ModelRow>): Promise<ModelRow[]> {
-  const collected: ModelRow[] = [];
-  for await (const { key, value, timestamp } of rows) collected.push({ key, value, timestamp });
-  return collected;
+function rowsOf(rows: AsyncIterable<ModelRow>, expected: number): Promise<object[]> {
+  return collect(rows, expected, ({ key, value, timestamp }) => ({ key, value, timestamp }));
 }
 
-async function entriesOf(entries: AsyncIterable<ModelHistoryEntry>): Promise<object[]> {
+function entriesOf(entries: AsyncIterable<ModelHistoryEntry>, expected: number): Promise<object[]> {
+  return collect(entries, expected, ({ timestamp, kind, value }) => ({ timestamp, kind, value }));
+}
+
+async function collect<T>(
+  items: AsyncIterable<T>,
+  expected: number,
+  shown: (item: T) => object,
+): Promise<object[]> {
   const collected: object[] = [];
-  for await (const { timestamp, kind, value } of entries) collected.push({ timestamp, kind, value });
+  for await (const item of items) if (collected.push(shown(item)) >= expected + SURPLUS_MAX) break;
   return collected;
 }
 

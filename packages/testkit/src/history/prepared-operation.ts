@@ -74,6 +74,8 @@ function checkOperation(operation: HistoryOperation, index: number): void {
   const refuse = (problem: string): never => {
     throw new ClorthoError('CLORTHO_INVALID', `${problem}: operation=${index}`);
   };
+  if (!['ok', 'failed', 'unknown'].includes(outcome)) refuse('an outcome is ok, failed or unknown');
+  for (const key of keysOf([operation])) if (typeof key !== 'string') refuse('a key is a string');
   if (Number.isNaN(invoked)) refuse('an operation has no time of invocation');
   if (outcome !== 'unknown' && !(returned !== undefined && returned >= invoked)) {
     refuse('an operation returns at or after its invocation');

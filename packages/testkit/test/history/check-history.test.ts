@@ -400,6 +400,8 @@ describe('checking a history', () => {
     ['has a timestamp that is no integer', { timestamp: 1.5 }],
     ['writes the past', { asOf: 3 }],
     ['writes what is stale', { stalenessMax: 3 }],
+    ['has no outcome', { outcome: 'success' as never }],
+    ['has a key that is no string', { writes: [{ key: Uint8Array.of(1) as never, value: '1' }] }],
     ['has no time', { invoked: Number.NaN }],
   ])('refuses an operation that %s', (_, part) => {
     const code = 'CLORTHO_INVALID';
