@@ -20,7 +20,10 @@ export interface LogOptions {
   readonly windowMs?: number | undefined;
   /** Rows older than this, measured from the last commit of their shard, are expired by whole files. Kept by default. */
   readonly retainMs?: number | undefined;
-  /** Of every shard, the oldest files beyond this size are expired: a family may have as much in each. Kept by default. */
+  /**
+   * Of every shard, the oldest files beyond this size are expired, about an eighth of it at a time: a family may have as much in each.
+   * Kept by default.
+   */
   readonly retainBytes?: number | undefined;
 }
 

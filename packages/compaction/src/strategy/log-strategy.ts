@@ -19,6 +19,8 @@ import { bytesOf, deltaRuns, oldestUpToBytes, type Run } from './runs.ts';
 
 const LEVEL_EARLY = 1;
 const LEVEL_CLOSED = 2;
+/** Runs expire whole: of a log that is limited in size, none is made larger than about such a part of it. */
+const RUNS_PER_LIMIT = 8;
 
 /** Returns the strategy of a `log` family. */
 export function logStrategy(options: Partial<LogOptions> = {}): Strategy {
@@ -48,13 +50,14 @@ function pickWindow(state: CompactionState, options: LogOptions): MergePlan | un
   for (const [start, runs] of windowsOf(deltaRuns(state), options.windowMicros)) {
     const isClosed = start + options.windowMicros <= state.upper;
     const level = isClosed ? LEVEL_CLOSED : LEVEL_EARLY;
-    const due = stretchesOf(runs, level)
-      .map(({ neighbours, isFull }) => ({
-        runs: oldestUpToBytes(neighbours, options.inputBytesMax),
-        least: isClosed || isFull ? 2 : options.levelZeroRuns,
-      }))
-      .find((stretch) => stretch.runs.length >= stretch.least)?.runs;
-    if (due === undefined) continue;
+    const stretch = stretchesOf(runs, level).find(
+      ({ neighbours, isFull }) => neighbours.length >= (isClosed || isFull ? 2 : options.levelZeroRuns),
+    );
+    if (stretch === undefined) continue;
+    const due = oldestUpToBytes(
+      stretch.neighbours,
+      Math.min(options.inputBytesMax, options.bytesMax / RUNS_PER_LIMIT),
+    );
     return {
       kind: 'merge',
       inputs: due.flatMap((run) => run.files),

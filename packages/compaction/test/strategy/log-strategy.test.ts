@@ -70,6 +70,13 @@ describe('log families', () => {
     expect(bounded(stateOf(files.slice(2)))).toEqual({ kind: 'nothing' });
   });
 
+  it('that are limited in size make no run that would take most of them with it', () => {
+    const bounded = logStrategy({ windowMicros: 100, levelZeroRuns: 8, bytesMax: 2400 });
+    const files = arrivals(...Array.from({ length: 20 }, (_, index) => 810 + index));
+    for (const upper of [850, 905])
+      expect(ids(bounded(stateOf(files, { upper })))).toEqual(['f810', 'f811', 'f812']);
+  });
+
   it('lose nothing by a split of their shard that would have stayed without it', () => {
     const bounded = logStrategy({ windowMicros: 100, bytesMax: 350 });
     const runs = [1, 2, 3, 4, 5, 6].map((index) => delta({ id: `r${index}`, run: index * 100, level: 2 }));
