@@ -1,4 +1,5 @@
 /** What a store tells about itself: its tree, its caches, its requests. */
+import { copyBytes, EMPTY_BYTES } from '@clortho/base';
 import type { DiskCacheStats, RowCacheStats } from '@clortho/block-cache';
 import { type FileEntry, horizonOf, NO_FILES, type Pin, type ShardState } from '@clortho/manifest';
 import type { ObjectCounters } from '@clortho/object-store';
@@ -34,7 +35,7 @@ export interface FamilyStats {
   readonly delta: TierStats;
   readonly current: TierStats;
   readonly history: TierStats;
-  /** All files, newest first within a tier. */
+  /** All files, newest first within a tier. They are the store's own, with their bytes: not to be changed. */
   readonly entries: readonly FileEntry[];
 }
 
@@ -67,7 +68,7 @@ export interface StoreStats {
   readonly name: string;
   readonly id: string;
   readonly time: TimeMode;
-  /** What the store remembers of its families. */
+  /** What the store remembers of its families: its own records, not to be changed. */
   readonly families: readonly FamilyRecord[];
   readonly shards: readonly ShardStats[];
   readonly totals: { readonly delta: TierStats; readonly current: TierStats; readonly history: TierStats };
@@ -106,7 +107,8 @@ export function treeStats(
   traffic: { readonly put: number; readonly committed: number },
 ): TreeStats {
   const shards = states.map((state, position) => {
-    const bounds = { lower: map.splits[position - 1] ?? new Uint8Array(0), upper: map.splits[position] };
+    const [lower = EMPTY_BYTES, upper] = [map.splits[position - 1], map.splits[position]];
+    const bounds = { lower: copyBytes(lower), upper: upper && copyBytes(upper) };
     return shardStats(state, bounds, families);
   });
   const places = shards.flatMap((shard) => shard.families);

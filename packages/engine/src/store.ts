@@ -66,6 +66,7 @@ import { ObservedReader } from './metrics/observed-reader.ts';
 import { observedTransaction, observedWrite } from './metrics/observed-write.ts';
 import type { Backends } from './open/backends.ts';
 import { checkFamilyOptions } from './open/check-options.ts';
+import { ownedFamilyOptions } from './open/owned-options.ts';
 import type { FamilyOptions, OpenOptions } from './options.ts';
 import { KnownGaps } from './read/known-gaps.ts';
 import { KnownRows } from './read/known-rows.ts';
@@ -411,7 +412,7 @@ export class Store {
   async createFamily(name: string, options: FamilyOptions = {}): Promise<FamilyHandle> {
     this.#checkWritable();
     checkFamilyOptions(options);
-    const family = await this.#parts.catalog.create(name, options);
+    const family = await this.#parts.catalog.create(name, ownedFamilyOptions(options));
     return new FamilyHandle(this, family.record.name);
   }
 
@@ -622,8 +623,10 @@ export class Store {
       if (timestamp <= settledTimestamp(head)) return false;
       return positionsOf(keeper.view, read).has(keeper.view.map.shards.indexOf(head.shard));
     };
-    const isOpen = keeper.view.shards.some(isOpenOn);
-    if (isOpen && options.readOnly === true) {
+    if (options.readOnly === true && keeper.view.shards.some(isOpenOn)) {
+      // A commit that this handle has not heard of may have closed it.
+      const view = await keeper.refresh();
+      if (!view.shards.some(isOpenOn)) return view;
       throw new ClorthoError(
         'CLORTHO_INVALID',
         'a read-only handle reads up to the last commit, it cannot close a time',

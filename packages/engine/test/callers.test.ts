@@ -68,6 +68,35 @@ describe('results', () => {
   });
 });
 
+it('a store and its families are made as their options were at the call', async () => {
+  const split = Buffer.from('g');
+  const family = { kind: 'log' as const, ttlMs: 1000, log: { retainMs: 1000 } };
+  const opening = open('memory:', { ...quiet, shards: [split], families: { first: family } });
+  split.fill('a');
+  family.log.retainMs = 2000;
+  const store = await opening;
+  const creating = store.createFamily('second', family);
+  family.ttlMs = 3000;
+  family.log.retainMs = 3000;
+  await creating;
+  const { shards, families } = await store.stats();
+  expect(text(shards[1]?.lower)).toBe('g');
+  expect(families.slice(1)).toMatchObject([
+    { ttlMs: 1000, retainMs: 1000 },
+    { ttlMs: 1000, retainMs: 2000 },
+  ]);
+  await store.close();
+});
+
+it('the bounds of shards that `stats` tells are copies', async () => {
+  const store = await open('memory:', { ...quiet, shards: ['g'] });
+  await store.put('h', 'there');
+  for (const { lower, upper } of (await store.stats()).shards)
+    for (const key of [lower, upper]) key?.fill(0x7a);
+  expect(text(await store.get('h'))).toBe('there');
+  await store.close();
+});
+
 it('a signal may serve any number of reads that wait', async () => {
   const warned = vi.spyOn(process, 'emitWarning').mockReturnValue();
   const backends = newBackends();

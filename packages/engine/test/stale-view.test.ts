@@ -110,3 +110,12 @@ describe('refreshes', () => {
 function nextTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
+
+it('a read-only handle reads as of a commit that it has not heard of yet', async () => {
+  const options = { ...newBackends(), compaction: 'manual', refreshMs: 3_600_000 } as const;
+  const writer = await open('memory:', options);
+  const reader = await open('memory:', { ...options, readOnly: true });
+  const { timestamp } = await writer.put('k', 'v');
+  expect(text(await reader.get('k', { asOf: timestamp }))).toBe('v');
+  await Promise.all([reader.close(), writer.close()]);
+});

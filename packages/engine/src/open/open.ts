@@ -24,6 +24,7 @@ import { type Backends, openBackends } from './backends.ts';
 import { checkOptions } from './check-options.ts';
 import { checkNewStore, createStore, splitKeys } from './create-store.ts';
 import { openCacheOf } from './open-disk-cache.ts';
+import { ownedOptions } from './owned-options.ts';
 
 /**
  * Opens the store at a URL, creating it if it is missing and `create` allows.
@@ -37,7 +38,7 @@ import { openCacheOf } from './open-disk-cache.ts';
  */
 export async function open(url: string | URL, given: OpenOptions = {}): Promise<Store> {
   checkOptions(given);
-  const options: OpenOptions = { ...given, onEvent: given.onEvent && safely(given.onEvent) };
+  const options: OpenOptions = { ...ownedOptions(given), onEvent: given.onEvent && safely(given.onEvent) };
   throwIfAborted(options.signal);
   const opened = openChecked(String(url), options);
   try {
