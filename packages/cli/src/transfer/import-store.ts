@@ -5,7 +5,7 @@
  * - Rows get the timestamps of the commits that write them: an export has one version per key, in the order of keys.
  */
 import { ClorthoError, throwIfAborted } from '@clortho/base';
-import type { FamilyRecord, Operation, Store, TimeMode } from '@clortho/engine';
+import type { FamilyRecord, Operation, Store, StoreStats, TierStats, TimeMode } from '@clortho/engine';
 import { optionsOf } from './export-header.ts';
 import { type CheckedExport, rowsOfExport } from './read-export.ts';
 import type { ExportedRow } from './row-line.ts';
@@ -47,7 +47,8 @@ export function wantedFamilies(
 /**
  * Writes the rows of an export, and returns how many.
  *
- * @throws {ClorthoError} as {@link wantedFamilies}; what `createFamily` and `write` throw. What was written before stays.
+ * @throws {ClorthoError} as {@link wantedFamilies}; what `createFamily` and `write` throw; `CLORTHO_INVALID` if a log cannot keep
+ *   all rows. What was written before stays.
  */
 export async function importRows(store: Store, from: CheckedExport, options: ImportOptions): Promise<number> {
   const wanted = wantedFamilies(from, options);
@@ -61,11 +62,40 @@ export async function importRows(store: Store, from: CheckedExport, options: Imp
     if (!known.has(nameOf(record.name))) await store.createFamily(nameOf(record.name), optionsOf(record));
   const names = new Set(wanted.map(({ name }) => name));
   const batches = new Batches(store, stats.time, options.timestamp ?? from.header.asOf, options);
+  const counts = new Map<string, number>();
   for await (const row of rowsOfExport(from.path)) {
     throwIfAborted(options.signal);
-    if (names.has(row.family)) await batches.add({ ...row, family: nameOf(row.family) });
+    if (!names.has(row.family)) continue;
+    const family = nameOf(row.family);
+    counts.set(family, (counts.get(family) ?? 0) + 1);
+    await batches.add({ ...row, family });
   }
-  return batches.finish();
+  const rows = await batches.finish();
+  const after = await store.stats();
+  // What was there before goes first: whether that made room cannot be told.
+  for (const [family, count] of counts) if (rowsIn(stats, family) === 0) checkRetained(after, family, count);
+  return rows;
+}
+
+/** A log that is limited in size expires what came first, which here is not the oldest rows but the lowest keys. */
+function checkRetained(stats: StoreStats, family: string, written: number): void {
+  const { retainBytes = 0 } = stats.families.find(({ name }) => name === family) ?? {};
+  const isOver = deltasOf(stats, family).some(({ bytes, runs }) => bytes > retainBytes && runs > 1);
+  if (retainBytes === 0 || (!isOver && rowsIn(stats, family) >= written)) return;
+  throw new ClorthoError(
+    'CLORTHO_INVALID',
+    `the log expires rows of the export, create it first with more shards or a higher limit: family=${family} retainBytes=${retainBytes} shards=${stats.shards.length}`,
+  );
+}
+
+function deltasOf({ shards }: StoreStats, name: string): TierStats[] {
+  return shards.flatMap(({ families }) =>
+    families.filter(({ family }) => family === name).map(({ delta }) => delta),
+  );
+}
+
+function rowsIn(stats: StoreStats, log: string): number {
+  return deltasOf(stats, log).reduce((sum, { rows }) => sum + rows, 0);
 }
 
 function noSuchFamily({ path, header }: CheckedExport, family: string | undefined): ClorthoError {

@@ -277,3 +277,31 @@ test('the example of FORMAT.md is an export', () =>
     expect(await store.get('k', { asOf: 7 })).toEqual(Uint8Array.of(0xff));
     await store.close();
   }));
+
+test('an import says so if a log cannot keep all of its rows', () =>
+  withDirectory(async (directory) => {
+    const families = { log: { kind: 'log', codec: 'none', log: { retainBytes: 30_000 } } } as const;
+    const source = await open('memory:', { shards: ['b'], families });
+    for (const first of ['a', 'b'])
+      await source.write(
+        Array.from({ length: 20 }, (_, row) => ({
+          type: 'put',
+          family: 'log',
+          key: `${first}${row}`,
+          value: 'v'.repeat(1000),
+        })),
+      );
+    await exportFile(source, join(directory, 'export'), {});
+    await source.close();
+    const importInto = async (shards: string[]): Promise<number> => {
+      const store = await open('memory:', { shards });
+      const checked = await checkExport(join(directory, 'export'));
+      try {
+        return await importRows(store, checked, { batchRows: 10, onProgress: () => undefined });
+      } finally {
+        await store.close();
+      }
+    };
+    expect(await importInto(['b'])).toBe(40);
+    await expect(importInto([])).rejects.toThrow('the log expires rows of the export');
+  }));
