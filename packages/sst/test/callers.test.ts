@@ -132,7 +132,7 @@ describe('a writer', () => {
       INVALID,
     );
     for (const errorRate of [0, 1e-20, 1, Number.NaN]) {
-      expect(() => bloom('values', 'value', { errorRate })).toThrow(/error rate/);
+      expect(() => bloom('values', () => undefined, { errorRate })).toThrow(/error rate/);
       expect(() => new SstWriter({ filter: { family: 'bloom-filters', errorRate } })).toThrow(INVALID);
     }
     const least = encodeSst([rowOf(1)], { filter: { family: 'bloom-filters', errorRate: 1e-18 } });
