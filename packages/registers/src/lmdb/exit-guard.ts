@@ -11,6 +11,8 @@
  * Invariants:
  * - Once a wait has ended in time, the thread begins nothing any more.
  */
+import { writeSync } from 'node:fs';
+import { inspect } from 'node:util';
 import { isMainThread } from 'node:worker_threads';
 import { ClorthoError, systemClock } from '@clortho/base';
 
@@ -20,6 +22,8 @@ const STOPPED = 1;
 const EXIT_MS_MAX = 2000;
 
 const guarded = new Set<Int32Array>();
+/** What nobody caught in this turn: Node prints it only after the exit. */
+let uncaught: unknown;
 
 /** Returns the words for a new thread. */
 export function newExitWords(): Int32Array {
@@ -28,11 +32,11 @@ export function newExitWords(): Int32Array {
 
 /** Lets an exit wait for the thread of these words. Returns what to call when that has ended. */
 export function guardExit(words: Int32Array): () => void {
-  if (guarded.size === 0) process.on('exit', stopAll);
+  if (guarded.size === 0) process.on('exit', stopAll).on('uncaughtExceptionMonitor', remember);
   guarded.add(words);
   return () => {
     guarded.delete(words);
-    if (guarded.size === 0) process.off('exit', stopAll);
+    if (guarded.size === 0) process.off('exit', stopAll).off('uncaughtExceptionMonitor', remember);
   };
 }
 
@@ -52,12 +56,33 @@ export async function beforeExit<T>(words: Int32Array, work: () => Promise<T>): 
   }
 }
 
-function stopAll(): void {
+function remember(error: unknown): void {
+  uncaught = error;
+  queueMicrotask(() => {
+    uncaught = undefined;
+  });
+}
+
+function stopAll(code: number): void {
   const endMs = systemClock.monotonic() + EXIT_MS_MAX;
   for (const words of guarded) Atomics.store(words, STOPPED, 1);
   const areOut = [...guarded].every((words) => comesOut(words, endMs));
-  // The process has said that it is done; without this it would stay until the other process goes on, and then for ever.
-  if (!areOut && isMainThread) process.kill(process.pid, 'SIGKILL');
+  if (!areOut && isMainThread) kill(code);
+}
+
+/** The process has said that it is done, and would stay for ever. Does what is left of an exit first. */
+function kill(code: number): void {
+  try {
+    const listeners = process.listeners('exit');
+    for (const listener of listeners.slice(listeners.indexOf(stopAll) + 1)) listener(code);
+    if (uncaught !== undefined) writeSync(2, `${inspect(uncaught)}\n`);
+    writeSync(
+      2,
+      `clortho: LMDB waits for another process or for the disk, so this one is killed: code=${code}\n`,
+    );
+  } finally {
+    process.kill(process.pid, 'SIGKILL');
+  }
 }
 
 function comesOut(words: Int32Array, endMs: number): boolean {

@@ -1,5 +1,5 @@
 /** What happens to a process while another one holds LMDB's write lock and does not run. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -213,6 +213,9 @@ test('a process ends although its thread is held up for good', async () => {
     const ended = await outputOf(run('closes.mjs', directory, how, String(TIMEOUT_MS)));
     expect(ended).toEqual({ output: 'CLORTHO_UNAVAILABLE', exit: 'SIGKILL' });
   }
+  const script = fileURLToPath(new URL('closes.mjs', import.meta.url));
+  const thrown = spawnSync(process.execPath, [script, directory, 'throw', String(TIMEOUT_MS)]);
+  expect(String(thrown.stderr)).toMatch(/the last words\n.*a bug of the application.*is killed: code=1/s);
 });
 
 test('processes that open a new directory at the same moment all succeed', async () => {

@@ -1,4 +1,5 @@
-/** Opens DIRECTORY, swaps once, and ends as HOW says: after `close`, without it, or by `process.exit`. */
+/** Opens DIRECTORY, swaps once, and ends as HOW says: after `close`, without it, by `process.exit` or by `throw`. */
+import { writeSync } from 'node:fs';
 import { lmdbRegisterStore } from '../../dist/index.js';
 
 const [, , directory, how, timeoutMs] = process.argv;
@@ -13,3 +14,7 @@ try {
   process.stdout.write(error.code);
 }
 if (how === 'exit') process.exit(3);
+if (how === 'throw') {
+  process.on('exit', () => writeSync(2, 'the last words\n'));
+  throw new Error('a bug of the application');
+}
