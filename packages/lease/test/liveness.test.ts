@@ -60,8 +60,10 @@ describe('a resource is free', () => {
     wire.cut();
     for (const token of [1, 2, 3]) {
       const run = await world.start('job');
-      expect((await run.tryAcquire('x'))?.token).toBe(token);
-      await run.close();
+      const lease = await run.tryAcquire('x');
+      expect(lease?.token).toBe(token);
+      // A release that is under way ends with its session.
+      await Promise.all([token === 2 && lease?.release(), run.close()]);
     }
     await world.pass(crashed.close());
   });

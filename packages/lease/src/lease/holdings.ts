@@ -74,6 +74,8 @@ const TRIES_MAX = 4;
 export class Holdings implements LeaseHost {
   readonly #holder: Holder;
   readonly #held = new Map<string, HeldLease>();
+  /** Those that were given up here, and may not be in the registers yet. */
+  readonly #leaving = new Map<string, HeldLease>();
   readonly #debts = new Map<string, number>();
   readonly #kept: KeptForHeirs;
   readonly #order = new KeyedOrder();
@@ -90,6 +92,11 @@ export class Holdings implements LeaseHost {
   /** The leases that are held; some may be invalid already. */
   get held(): ReadonlyMap<string, HeldLease> {
     return this.#held;
+  }
+
+  /** The leases that the registers may have as this session's. A copy. */
+  get owned(): HeldLease[] {
+    return [...this.#held.values(), ...this.#leaving.values()];
   }
 
   isValid(): boolean {
@@ -176,18 +183,24 @@ export class Holdings implements LeaseHost {
   loseAll(reason: LossReason): void {
     // What they owned is over with the session, and so is what is on its way.
     this.#debts.clear();
+    this.#leaving.clear();
     this.#endedBy = reason;
     for (const lease of this.#held.values()) this.#end(lease, reason);
   }
 
   /** Frees the resources of leases that ended with the session, as far as the registers can be reached. */
   async free(leases: readonly HeldLease[]): Promise<void> {
-    try {
-      for (const { resource, version, token } of leases)
-        await this.#swap(resource, version, { owner: undefined, token }, undefined);
-    } catch (error) {
-      if (!isPassing(error)) throw error;
-    }
+    const failures: unknown[] = [];
+    const freeOne = async ({ resource, version, token }: HeldLease): Promise<void> => {
+      try {
+        if (failures.length === 0)
+          await this.#swap(resource, version, { owner: undefined, token }, undefined);
+      } catch (error) {
+        failures.push(error);
+      }
+    };
+    await Promise.all(leases.map((lease) => this.#places.run(() => freeOne(lease))));
+    for (const error of failures) if (!isPassing(error)) throw error;
   }
 
   endNow(lease: HeldLease): void {
@@ -264,6 +277,7 @@ export class Holdings implements LeaseHost {
       if (isDue && !(await this.#swap(resource, seen, next, signal))) return;
     }
     this.#debts.delete(resource);
+    this.#leaving.delete(resource);
     this.#holder.wake(resource);
   }
 
@@ -288,8 +302,10 @@ export class Holdings implements LeaseHost {
     const { resource, version } = lease;
     const { signal } = this.#holder;
     const swap = (): Promise<boolean> => this.#swap(resource, version, next, signal);
+    this.#leaving.set(resource, lease);
     try {
       await this.#order.run(resource, () => this.#places.run(swap, signal));
+      this.#leaving.delete(resource);
     } catch (error) {
       if (signal.aborted) return;
       this.#debts.set(resource, version);

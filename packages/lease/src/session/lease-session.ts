@@ -269,9 +269,9 @@ export class LeaseSession implements AsyncDisposable {
   close(): Promise<void> {
     if (this.#closing === undefined) {
       const isOwnWill = this.#ended === undefined;
-      const held = [...this.#holdings.held.values()];
+      const { owned } = this.#holdings;
       // First of all: those who are told of the end may close, too.
-      this.#closing = Promise.resolve().then(() => this.#close(isOwnWill, held));
+      this.#closing = Promise.resolve().then(() => this.#close(isOwnWill, owned));
       this.#end('closed', undefined);
     }
     return this.#closing;
@@ -301,10 +301,10 @@ export class LeaseSession implements AsyncDisposable {
     if (signal?.aborted === true) onAbort();
   }
 
-  async #close(isOwnWill: boolean, held: readonly HeldLease[]): Promise<void> {
+  async #close(isOwnWill: boolean, owned: readonly HeldLease[]): Promise<void> {
     await this.#loops;
     try {
-      if (isOwnWill && (await this.#register.end()) === 'unsettled') await this.#holdings.free(held);
+      if (isOwnWill && (await this.#register.end()) === 'unsettled') await this.#holdings.free(owned);
     } finally {
       this.#line.close();
     }
