@@ -21,7 +21,7 @@ export interface LogOptions {
   /** Rows older than this, measured from the last commit of their shard, are expired by whole files. Kept by default. */
   readonly retainMs?: number | undefined;
   /**
-   * Of every shard, the oldest files beyond this size are expired, about an eighth of it at a time: a family may have as much in each.
+   * Of every shard, the oldest files beyond this size are expired, up to about a quarter of it at a time: a family may have as much in each.
    * Kept by default.
    */
   readonly retainBytes?: number | undefined;

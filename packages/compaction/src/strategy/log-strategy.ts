@@ -19,7 +19,7 @@ import { bytesOf, deltaRuns, oldestUpToBytes, type Run } from './runs.ts';
 
 const LEVEL_EARLY = 1;
 const LEVEL_CLOSED = 2;
-/** Runs expire whole: of a log that is limited in size, none is made larger than about such a part of it. */
+/** Runs expire whole: of a log that is limited in size, a merge takes such a part, or two runs. */
 const RUNS_PER_LIMIT = 8;
 
 /** Returns the strategy of a `log` family. */

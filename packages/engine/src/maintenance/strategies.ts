@@ -30,7 +30,7 @@ export function smallStrategyOf(family: Family, tuning: Tuning): Strategy {
   const inputBytesMax = KV_DEFAULTS.baseBytesMin;
   const strategy =
     family.record.kind === 'log'
-      ? logStrategyOf(family)
+      ? logStrategyOf(family, { inputBytesMax })
       : deltaStrategy({ ...kvOptions(family, tuning), inputBytesMax });
   return (state) => {
     const plan = strategy(state);
@@ -55,8 +55,9 @@ function kvOptions({ record }: Family, tuning: Tuning): Parameters<typeof kvStra
   };
 }
 
-function logStrategyOf({ record }: Family): Strategy {
+function logStrategyOf({ record }: Family, options: Parameters<typeof logStrategy>[0] = {}): Strategy {
   return logStrategy({
+    ...options,
     windowMicros: record.windowMs * 1000,
     ...(record.retainMs === 0 ? {} : { retentionMicros: record.retainMs * 1000 }),
     ...(record.retainBytes === 0 ? {} : { bytesMax: record.retainBytes }),
