@@ -7,7 +7,7 @@
  * Invariants:
  * - A decoded head covers each of its versions once: by a segment or by an edit of its tail.
  */
-import { ClorthoError, invariant } from '@clortho/base';
+import { ClorthoError, invariant, isClorthoError } from '@clortho/base';
 import type { Edit } from './edit.ts';
 import { FieldReader } from './fields.ts';
 import type { FileEntry, FileReference, Tier } from './file-entry.ts';
@@ -33,7 +33,26 @@ const FAMILY_NUMBER = /^(?:0|[1-9][0-9]{0,14})$/;
 
 /** Returns the bytes of a head, owned by the caller. */
 export function encodeHead(head: Head): Uint8Array {
-  const fields = [
+  return encodeListRecord(leastVersion(HEAD_RECORD, head.tail), packHead(head), head.tail.map(encodedEdit));
+}
+
+/**
+ * Returns normally if an edit and the fields of a head could be read back.
+ *
+ * @throws {ClorthoError} `CLORTHO_INVALID`.
+ */
+export function checkReadable(head: Head, edit: Edit): void {
+  try {
+    unpackHead([...packHead(head), [packEdit(edit)]], 'the change');
+  } catch (cause) {
+    if (!isClorthoError(cause, 'CLORTHO_CORRUPT')) throw cause;
+    throw new ClorthoError('CLORTHO_INVALID', `nobody could read it: ${cause.message}`, { cause });
+  }
+}
+
+/** Returns the fields before the tail. */
+function packHead(head: Head): unknown[] {
+  return [
     head.store,
     head.shard,
     head.version,
@@ -45,7 +64,6 @@ export function encodeHead(head: Head): Uint8Array {
     head.horizons,
     head.segments.map((segment) => [segment.id, segment.from, segment.to, segment.size]),
   ];
-  return encodeListRecord(leastVersion(HEAD_RECORD, head.tail), fields, head.tail.map(encodedEdit));
 }
 
 /** What holds no content is as it was before there was any: older versions of this code read it. */
@@ -77,7 +95,13 @@ export function encodedEditBytes(edit: Edit): number {
  * @throws {ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`; see {@link decodeRecord}.
  */
 export function decodeHead(bytes: Uint8Array, name: string): Head {
-  const fields = new FieldReader(decodeRecord(HEAD_RECORD, bytes, name), 11, name);
+  const head = unpackHead(decodeRecord(HEAD_RECORD, bytes, name), name);
+  checkCoverage(head, name);
+  return head;
+}
+
+function unpackHead(values: unknown, name: string): Head {
+  const fields = new FieldReader(values, 11, name);
   const head: Head = {
     store: fields.text(),
     shard: fields.integer(),
@@ -91,7 +115,6 @@ export function decodeHead(bytes: Uint8Array, name: string): Head {
     segments: fields.list((value) => unpackSegmentReference(value, name)),
     tail: fields.list((value) => unpackEdit(value, name)),
   };
-  checkCoverage(head, name);
   if (!Object.keys(head.horizons).every((family) => FAMILY_NUMBER.test(family))) {
     throw new ClorthoError('CLORTHO_CORRUPT', `head has a horizon of no family: at=${name}`);
   }

@@ -12,7 +12,7 @@
  * - Objects that a change introduces have ids at or above the gcFloor of the head that it replaces.
  */
 import { ClorthoError, isClorthoError, type Random } from '@clortho/base';
-import { encodeHead, encodeSegment } from './codec.ts';
+import { checkReadable, encodeHead, encodeSegment } from './codec.ts';
 import { type Edit, withoutContent } from './edit.ts';
 import { isLargeEdit, needsFold, planFold } from './fold.ts';
 import { advanceHead, type Head, type HeadPatch } from './head.ts';
@@ -47,7 +47,8 @@ export function mintToken(random: Random): string {
  *
  * @throws {ClorthoError} `CLORTHO_CONFLICT` if an added file's id lies below the gcFloor (upload it again under a
  *   new id), or if `state` is so old that its checkpoint was collected; `CLORTHO_CORRUPT` if the edit does not fit
- *   the files, or the newest head names a checkpoint that is gone or damaged; whatever the object store throws
+ *   the files, or the newest head names a checkpoint that is gone or damaged; `CLORTHO_INVALID` if a field of edit or patch is
+ *   missing or of another type than the format has; whatever the object store throws
  *   when the tail is folded.
  */
 export async function prepareChange(
@@ -60,6 +61,7 @@ export async function prepareChange(
   if (head.state === 'sealed') {
     throw new ClorthoError('CLORTHO_CONFLICT', `the shard was split or merged away: shard=${head.shard}`);
   }
+  checkReadable({ ...head, ...patch }, edit);
   const stale = edit.added.find((file) => file.id < head.gcFloor && !isMove(edit, file.id));
   if (stale !== undefined) {
     throw new ClorthoError('CLORTHO_CONFLICT', `a new file is below the floor of garbage: file=${stale.id}`);

@@ -32,6 +32,21 @@ describe('preparing a change', () => {
     expect(context.registers.counters.swaps).toBe(1);
   });
 
+  it.each<[string, object, object, object]>([
+    ['a fraction of a timestamp', { timestamp: 1.5 }, {}, {}],
+    ['statistics that are no bytes', {}, { statistics: { count: 2 } }, {}],
+    ['a file without blocks', {}, { blocks: undefined }, {}],
+    ['a family by its name', {}, { family: 'users' }, {}],
+    ['a horizon of a name', {}, {}, { horizons: { users: 0 } }],
+    ['no state', {}, {}, { state: undefined }],
+  ])('refuses %s, with which nobody could read the shard again', async (_, edit, file, patch) => {
+    const { context, state } = await newShard();
+    const change = { ...editOf(1, [{ ...entryOf(1), ...file }]), ...edit };
+    await expect(prepareChange(context, state, change, patch)).rejects.toMatchObject({
+      code: 'CLORTHO_INVALID',
+    });
+  });
+
   it('takes new files at or above the floor of garbage only, but moves older ones', async () => {
     const { context, state } = await newShard();
     const old = await commit(context, state, editOf(1, [entryOf(5)]));
