@@ -33,11 +33,11 @@ export function observeOptions({ environment }: CommandContext, options: Cluster
   const seeds = options.seeds.split(',').filter((seed) => seed !== '');
   if (seeds.length === 0)
     throw new ClorthoError('CLORTHO_INVALID', 'which members? pass --seeds HOST:PORT,…');
-  if (plaintext === true) return { cluster, seeds, keyring: 'plaintext', bind: '0.0.0.0:0' };
+  if (plaintext === true) return { cluster, seeds, keyring: 'plaintext' };
   const key = environment[KEY_VARIABLE];
   if (key === undefined || !HEXADECIMAL.test(key)) {
     const hint = 'set it to 64 hexadecimal digits, or pass --plaintext';
     throw new ClorthoError('CLORTHO_INVALID', `which key? ${hint}: variable=${KEY_VARIABLE}`);
   }
-  return { cluster, seeds, keyring: [Buffer.from(key, 'hex')], bind: '0.0.0.0:0' };
+  return { cluster, seeds, keyring: [Buffer.from(key, 'hex')] };
 }

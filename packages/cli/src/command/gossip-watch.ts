@@ -1,8 +1,9 @@
 /** `clortho gossip watch`: what changes in a running cluster. */
-import { systemClock } from '@clortho/base';
+import { isClorthoError, systemClock } from '@clortho/base';
 import { type ObservedMember, observeCluster } from '@clortho/gossip';
 import { Command, Option } from 'commander';
 import { parseCount } from '../input/count.ts';
+import { visibleText } from '../output/visible-text.ts';
 import type { CommandContext, GlobalOptions } from './command-context.ts';
 import { addClusterOptions, type ClusterOptions, observeOptions } from './gossip-options.ts';
 
@@ -34,9 +35,16 @@ async function watch(context: CommandContext, command: Command): Promise<void> {
   const { terminal } = context;
   const options = command.optsWithGlobals<WatchOptions>();
   const asked = observeOptions(context, options);
+  /** Who else can be asked: the seeds may leave, and others stay. */
+  let living: string[] = [];
   let before = new Map<string, unknown>();
   for (let poll = 1; ; poll += 1) {
-    const now = factsOf(await observeCluster(asked), options.prefix);
+    const members = await observeCluster(asked).catch((error: unknown) => {
+      if (living.length === 0 || !isClorthoError(error, 'CLORTHO_UNAVAILABLE')) throw error;
+      return observeCluster({ ...asked, seeds: living });
+    });
+    living = members.filter(({ status }) => status === 'alive').map(({ address }) => address);
+    const now = factsOf(members, options.prefix);
     for (const difference of differences(before, now))
       await terminal.write(`${lineOf(difference, options)}\n`);
     before = now;
@@ -68,6 +76,9 @@ function differences(before: ReadonlyMap<string, unknown>, now: ReadonlyMap<stri
 function lineOf({ node, what, value }: Difference, { json }: WatchOptions): string {
   if (json === true)
     return JSON.stringify(what === '' ? { node, status: value ?? 'gone' } : { node, key: what, value });
-  if (what === '') return `${node}\t${String(value ?? 'gone')}`;
-  return `${node}\t${what}\t${value === undefined ? '(deleted)' : JSON.stringify(value)}`;
+  const said =
+    what === ''
+      ? [String(value ?? 'gone')]
+      : [what, value === undefined ? '(deleted)' : JSON.stringify(value)];
+  return [node, ...said].map(visibleText).join('\t');
 }

@@ -15,6 +15,7 @@ import { ProgramEnded, signalCode } from '../exit-code.ts';
 import { parseCount } from '../input/count.ts';
 import { withRegisters } from '../store/open-registers.ts';
 import { storeUrl } from '../store/with-store.ts';
+import { acquireInTime } from './acquire-in-time.ts';
 import type { CommandContext, GlobalOptions } from './command-context.ts';
 import { LeasedProcess } from './leased-command.ts';
 import { endSilentRuns } from './silent-runs.ts';
@@ -26,7 +27,7 @@ interface RunOptions extends GlobalOptions {
   readonly duration: number;
 }
 
-const FORWARDED = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const FORWARDED = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR2'] as const;
 /** Of a duration: how often it is renewed, and how much earlier than the others its owner takes it for lost. */
 const RENEWALS = 4;
 const GUARD = 0.15;
@@ -43,7 +44,10 @@ export function leaseRunCommand(context: CommandContext): Command {
     .argument('<command...>', 'after --: the command and its arguments')
     .option('--name <session>', 'the name of this session, not run-N; by default one that no other has')
     .addOption(
-      new Option('--wait <ms>', 'wait at most so long; for ever by default').argParser(parseCount(0)),
+      new Option(
+        '--wait <ms>',
+        'give up after so long, once the owner is seen to live; never by default',
+      ).argParser(parseCount(0)),
     )
     .addOption(
       new Option('--duration <ms>', 'how long others wait after a crash')
@@ -53,9 +57,10 @@ export function leaseRunCommand(context: CommandContext): Command {
     .addHelpText(
       'after',
       '\nThe command finds CLORTHO_LEASE_RESOURCE and CLORTHO_LEASE_TOKEN in its environment. When the lease is lost it gets\n' +
-        'SIGTERM and soon after SIGKILL, or SIGKILL at once where it is late; and so does all that it started, unless the\n' +
-        'standard input is a terminal: begin a script with exec there. Where clortho itself is stopped or killed without\n' +
-        'warning (SIGSTOP, SIGKILL), the command runs on: let it check its token.',
+        'SIGTERM and soon after SIGKILL, or SIGKILL at once where it is late; and so does all of its process group, unless the\n' +
+        'standard input is a terminal: begin a script with exec there. What makes a group of its own (timeout without\n' +
+        '--foreground, setsid) gets neither. Where clortho itself is stopped or killed without warning (SIGSTOP, SIGKILL),\n' +
+        'the command runs on: let it check its token.',
     )
     .action((resource: string, program: string[], _, self: Command) =>
       runLeased(context, resource, program, self),
@@ -92,7 +97,7 @@ async function runLeased(
           : await LeaseSession.start({ ...given, name: checkedRunName(name) });
       const tidied = name === undefined ? reported(context, endSilentRuns(session)) : undefined;
       try {
-        const lease = await session.acquire(resource, { waitMs, signal });
+        const lease = await acquireInTime(session, resource, waitMs, signal);
         throwIfAborted(signal);
         validUntilMs = systemClock.monotonic() + lease.remainingMs;
         const lateMs = (): number => systemClock.monotonic() - validUntilMs;

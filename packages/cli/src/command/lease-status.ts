@@ -34,7 +34,9 @@ async function status(context: CommandContext, resource: string, command: Comman
     const session = lease.owner === undefined ? undefined : await sessionOf(registers, lease.owner.name);
     const state = ownerState(lease, session);
     const alive =
-      options.watch === true && session !== undefined ? await isAlive(registers, session) : undefined;
+      options.watch === true && session !== undefined
+        ? lease.owner?.generation === session.generation && (await isAlive(registers, session))
+        : undefined;
     const { owner, next, token } = lease;
     if (options.json === true)
       terminal.line(JSON.stringify({ resource, owner, next, state, alive, token, session }));
@@ -63,8 +65,8 @@ async function isAlive(registers: RegisterStore, session: ListedSession): Promis
   for (let look = 0; look < LOOKS; look += 1) {
     await systemClock.sleep(session.durationMs / LOOKS);
     const seen = await sessionOf(registers, session.name);
-    if (seen?.state === 'live' && (seen.beat !== session.beat || seen.generation !== session.generation))
-      return true;
+    if (seen?.generation !== session.generation) return false;
+    if (seen.state === 'live' && seen.beat !== session.beat) return true;
   }
   return false;
 }

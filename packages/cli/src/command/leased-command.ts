@@ -57,7 +57,7 @@ export class LeasedProcess {
 
   /** Sends a signal that came from outside. A terminal has sent its interrupts to the command already. */
   forward(signal: NodeJS.Signals): void {
-    if (this.#isGroup || signal !== 'SIGINT') this.#send(signal);
+    if (this.#isGroup || (signal !== 'SIGINT' && signal !== 'SIGQUIT')) this.#send(signal);
   }
 
   /** Returns normally when the command has ended well under its lease. @throws {ProgramEnded | ClorthoError} */
@@ -65,7 +65,11 @@ export class LeasedProcess {
     const { lease } = this.#command;
     const over = new AbortController();
     const onLost = (): void => this.#stop(over.signal);
+    // Ctrl-Z would stop the renewals, and not a command in a group of its own.
+    const onStop = (): void =>
+      this.#context.terminal.error('clortho: a command under a lease cannot be suspended');
     lease.signal.addEventListener('abort', onLost);
+    if (this.#isGroup) process.on('SIGTSTP', onStop);
     try {
       const code = await this.#ended;
       // What the command leaves behind must not outlive the lease, either.
@@ -74,6 +78,7 @@ export class LeasedProcess {
       if (code !== 0) throw new ProgramEnded(code);
     } finally {
       over.abort();
+      process.off('SIGTSTP', onStop);
       lease.signal.removeEventListener('abort', onLost);
     }
   }

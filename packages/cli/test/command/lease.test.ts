@@ -255,3 +255,40 @@ test(
     }),
   120_000,
 );
+
+test.each([[[]], [['--name', 'nightly']]])(
+  'a run that does not wait outlasts an owner that has crashed: %j',
+  (name) =>
+    withDirectory(async (directory) => {
+      const run = ['lease', 'run', 'job', '--url', `lmdb:${directory}`, '--duration', '2000', ...name];
+      await clortho([...run, ...shell('kill -9 $PPID')]);
+      expect(await clortho([...run, '--wait', '0', ...shell('echo $CLORTHO_LEASE_TOKEN')])).toMatchObject({
+        code: 0,
+        out: '2\n',
+      });
+    }),
+  60_000,
+);
+
+test(
+  'Ctrl-Z does not part a command from its lease, and Ctrl-\\ reaches it',
+  () =>
+    withDirectory(async (directory) => {
+      const script =
+        'trap "exit 5" QUIT; kill -TSTP $PPID; sleep 0.2; kill -QUIT $PPID; while :; do sleep 0.1; done';
+      expect(
+        await clortho([
+          'lease',
+          'run',
+          'job',
+          '--url',
+          `lmdb:${directory}`,
+          ...shell(`ulimit -c 0; ${script}`),
+        ]),
+      ).toMatchObject({
+        code: 5,
+        error: expect.stringContaining('cannot be suspended'),
+      });
+    }),
+  60_000,
+);
