@@ -23,7 +23,7 @@ import { scan } from './operations/scan.ts';
 import { createTable, deleteTable, describeTable, listTables } from './operations/tables.ts';
 import { transactGetItems, transactWriteItems } from './operations/transactions.ts';
 import { isJsonObject, type JsonObject } from './request.ts';
-import { ServiceError } from './service-error.ts';
+import { ServiceError, validationError } from './service-error.ts';
 import { checkSignature, type SigningIdentity } from './signature.ts';
 
 /** Options of {@link startDynamoDbServer}. */
@@ -68,6 +68,16 @@ export interface DynamoDbServer extends SigningIdentity {
   close(): Promise<void>;
 }
 
+/** What came before expressions. To ignore a condition would hide bugs. */
+const LEGACY_FIELDS = [
+  'Expected',
+  'AttributeUpdates',
+  'AttributesToGet',
+  'KeyConditions',
+  'QueryFilter',
+  'ScanFilter',
+];
+
 const OPERATIONS: ReadonlyMap<string, Operation> = new Map(
   Object.entries({
     CreateTable: createTable,
@@ -110,6 +120,8 @@ export async function startDynamoDbServer(options: DynamoDbServerOptions = {}): 
 
   const perform = (request: DynamoDbRequest): JsonObject => {
     const operation = OPERATIONS.get(request.operation);
+    const legacy = LEGACY_FIELDS.find((name) => request.input[name] !== undefined);
+    if (legacy !== undefined) throw validationError(`${legacy} is not implemented here, use an expression`);
     if (operation !== undefined) return operation(database, request.input);
     throw new ServiceError('UnknownOperationException', `operation=${request.operation}`);
   };

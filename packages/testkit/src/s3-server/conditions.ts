@@ -4,6 +4,14 @@ import type { StoredObject } from './buckets.ts';
 import { S3Error } from './s3-error.ts';
 import { headerOf } from './s3-request.ts';
 
+const UNKNOWN_CONDITION = /^(?:if-(?:un)?modified-since$|x-amz-(?:copy-source-)?if-)/;
+
+/** Throws 501 `NotImplemented` for conditions that nobody here looks at: to ignore one would hide bugs. */
+export function refuseUnknownConditions(headers: IncomingHttpHeaders): void {
+  const unknown = Object.keys(headers).find((name) => UNKNOWN_CONDITION.test(name));
+  if (unknown !== undefined) throw new S3Error(501, 'NotImplemented', `${unknown} is not looked at here`);
+}
+
 /**
  * Returns normally if the conditions of a write or delete hold for the object in its place.
  *

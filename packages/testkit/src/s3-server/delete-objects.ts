@@ -27,6 +27,8 @@ export function deleteObjects(
   if (keys.length === 0 || keys.length > KEYS_MAX || keys.includes(undefined)) {
     throw new S3Error(400, 'MalformedXML', 'The XML you provided was not well-formed');
   }
+  if (/<(?:ETag|LastModifiedTime|Size)>/.test(xml))
+    throw new S3Error(501, 'NotImplemented', 'No conditions for many keys here');
   const quiet = textOf(xml, 'Quiet') === 'true';
   const results = keys.flatMap((key = '') => {
     const code = refusal(key);

@@ -1,6 +1,7 @@
 /** From an operation to the code that serves it. */
 import type { Clock, Random } from '@clortho/base';
 import { type Bucket, type Buckets, bucketOf, createBucket, deleteBucket, listBuckets } from './buckets.ts';
+import { refuseUnknownConditions } from './conditions.ts';
 import { deleteObjects } from './delete-objects.ts';
 import type { S3Faults } from './faults.ts';
 import { listObjects, listObjectsV2 } from './listing.ts';
@@ -64,6 +65,7 @@ const HANDLERS: Readonly<Record<Exclude<S3Operation, 'ListBuckets' | 'CreateBuck
  * @throws {S3Error} what S3 would answer.
  */
 export function serve(operation: S3Operation, request: S3Request, context: RouterContext): S3Answer {
+  refuseUnknownConditions(request.headers);
   if (operation === 'ListBuckets') return listBuckets(context.buckets);
   if (operation === 'CreateBucket') {
     const configuration = Buffer.from(payloadOf(request).bytes).toString();

@@ -34,6 +34,8 @@ test('what is not offered is refused, never ignored', () => {
   }
   expect(send('PUT /bkt/k', 'v', { 'x-amz-checksum-crc32c': 'AAAAAA==' }).code).toBe('NotImplemented');
   expect(send('PUT /bkt/k', 'v', { 'if-none-match': '"etag"' }).code).toBe('NotImplemented');
+  for (const condition of ['if-unmodified-since', 'x-amz-copy-source-if-match', 'x-amz-if-match-size'])
+    expect(send('PUT /bkt/k', 'v', { [condition]: '1' }).code).toBe('NotImplemented');
   expect(send(`PUT /bkt/${'k'.repeat(1025)}`, 'v').code).toBe('KeyTooLongError');
   expect(send('PUT /bkt/%zz', 'v').code).toBe('InvalidURI');
 });

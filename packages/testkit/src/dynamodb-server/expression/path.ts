@@ -4,13 +4,17 @@ import type { Path } from './syntax.ts';
 
 /** Returns the value at `path`, or `undefined` where there is none. */
 export function valueAt(item: Item, path: Path): AttributeValue | undefined {
-  let value: AttributeValue | undefined = item[path[0]];
+  let value: AttributeValue | undefined = memberOf(item, path[0]);
   for (const segment of path.slice(1)) {
     if (value === undefined) return undefined;
     if (typeof segment === 'number') value = 'L' in value ? value.L[segment] : undefined;
-    else value = 'M' in value ? value.M[segment] : undefined;
+    else value = 'M' in value ? memberOf(value.M, segment) : undefined;
   }
   return value;
+}
+
+function memberOf(item: Item, name: string): AttributeValue | undefined {
+  return Object.hasOwn(item, name) ? item[name] : undefined;
 }
 
 /** Returns the part of an item that `paths` name; list elements move together. */

@@ -11,6 +11,7 @@ import { readPage } from './read-page.ts';
 /** Scan. Partitions come in the order of their hashes, as if they lay on nodes. */
 export const scan: Operation = (database, input) => {
   const record = tableOf(database, input);
+  if (input['IndexName'] !== undefined) throw validationError('The table does not have the specified index');
   const names = placeholders(
     optionalObject(input, 'ExpressionAttributeNames'),
     optionalObject(input, 'ExpressionAttributeValues'),
