@@ -7,6 +7,7 @@
  *
  * Invariants:
  * - What was retired serves the uses that it has, then it is closed; it is never handed out again, nor closed twice.
+ * - What could not be made is tried again by the next use.
  */
 
 import { ClorthoError } from './errors.ts';
@@ -51,10 +52,13 @@ export function renewable<T>({ open, close, isSpent }: RenewableOptions<T>): Ren
       current ??= { opened: open(), uses: 0, ended: undefined };
       const place = current;
       place.uses += 1;
+      let isOpen = false;
       try {
-        return await work(await place.opened);
+        const thing = await place.opened;
+        isOpen = true;
+        return await work(thing);
       } catch (error) {
-        if (current === place && isSpent(error)) current = undefined;
+        if (current === place && (!isOpen || isSpent(error))) current = undefined;
         throw error;
       } finally {
         place.uses -= 1;

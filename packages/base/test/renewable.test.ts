@@ -90,3 +90,10 @@ test('what cannot be made is reported to those who need it', async () => {
   await expect(thing.use(async () => 'never')).rejects.toBe(spent);
   await thing.close();
 });
+
+test('what could not be made is made by the next use', async () => {
+  const outcomes = [() => Promise.reject(new Error('not now')), () => Promise.resolve(7)];
+  const thing = renewable({ open: () => outcomes.shift()!(), close: () => undefined, isSpent: () => false });
+  await expect(thing.use(async (number) => number)).rejects.toThrow('not now');
+  expect(await thing.use(async (number) => number)).toBe(7);
+});

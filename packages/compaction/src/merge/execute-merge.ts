@@ -146,7 +146,7 @@ class MergeRun {
 
   async #emit(output: MergeOutput): Promise<void> {
     const spent = await this.#io.emit(output);
-    for (const chunk of spent ?? []) this.#spare.give(chunk);
+    for (const chunk of Array.isArray(spent) ? spent : []) this.#spare.give(chunk);
     const { ordinal, file, summary } = output;
     this.#outputs.push({ ordinal, file, summary });
     this.#rowsWritten += file.rows;

@@ -39,7 +39,7 @@ export interface MergeJob {
   readonly salt?: number | undefined;
 }
 
-/** The facts of an output: everything a manifest entry needs but an id. */
+/** The facts of an output. A manifest entry also needs an id, a family, and `blocks` and `statistics` of its summary. */
 export interface MergeOutputFacts {
   /** Counts the outputs of the merge from 0. */
   readonly ordinal: number;

@@ -8,14 +8,7 @@
  * comes up at all, as in a bundle, everything runs here: the process is warned once.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
-import {
-  abortedError,
-  addAbortListener,
-  ClorthoError,
-  removeAbortListener,
-  systemClock,
-  throwIfAborted,
-} from '@clortho/base';
+import { abortable, ClorthoError, systemClock, throwIfAborted } from '@clortho/base';
 import { executeMerge } from '../merge/execute-merge.ts';
 import type { MergeIo, MergeJob, MergeResult, MergeRunOptions } from '../merge/merge-job.ts';
 import type { CompactionFile } from '../strategy/compaction-file.ts';
@@ -154,9 +147,17 @@ async function runInWorker(
 ): Promise<MergeResult> {
   const { port1: port, port2 } = new MessageChannel();
   const failures = new Map<number, unknown>();
+  let refuse: (error: unknown) => void;
+  const refused = new Promise<never>((_, reject) => {
+    refuse = reject;
+  });
   port.on('message', (message: WorkerMessage) => {
     if (message.type === 'progress') {
-      onProgress?.(message.progress);
+      try {
+        onProgress?.(message.progress);
+      } catch (error) {
+        refuse(error);
+      }
       return;
     }
     answer(message, job, io, signal, failures)
@@ -165,7 +166,7 @@ async function runInWorker(
   });
   const task = threads.run({ job: detached(job), port: port2 });
   try {
-    const outcome = await untilAborted(task.catch(throwDeath), signal);
+    const outcome = await abortable(Promise.race([refused, task.catch(throwDeath)]), signal);
     // Its last report may wait behind the outcome.
     for (let rest = receive(port); rest !== undefined; rest = receive(port)) {
       if (rest.type === 'progress') onProgress?.(rest.progress);
@@ -201,16 +202,6 @@ function receive(port: MessagePort): WorkerMessage | undefined {
   return receiveMessageOnPort(port)?.message as WorkerMessage | undefined;
 }
 
-function untilAborted<T>(task: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
-  if (signal === undefined) return task;
-  return new Promise((resolve, reject) => {
-    const onAbort = (): void => reject(abortedError(signal));
-    addAbortListener(signal, onAbort);
-    task.then(resolve, reject).finally(() => removeAbortListener(signal, onAbort));
-    if (signal.aborted) onAbort();
-  });
-}
-
 function transfers(reply: CallerMessage): ArrayBuffer[] {
   return reply.type === 'done' ? reply.bytes.map(({ buffer }) => buffer as ArrayBuffer) : [];
 }
@@ -227,7 +218,11 @@ async function answer(
   try {
     if (message.type === 'emit') {
       const spent = await io.emit({ ...message.facts, chunks: message.chunks });
-      return { type: 'done', call, bytes: message.chunks.filter((chunk) => spent?.includes(chunk)) };
+      return {
+        type: 'done',
+        call,
+        bytes: message.chunks.filter((chunk) => Array.isArray(spent) && spent.includes(chunk)),
+      };
     }
     const file = job.plan.inputs.find((input) => input.id === message.file);
     if (file === undefined) throw new ClorthoError('CLORTHO_INVALID', `not an input: file=${message.file}`);

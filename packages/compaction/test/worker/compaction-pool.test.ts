@@ -180,6 +180,16 @@ describe('compactionPool', () => {
     expect(progress.length).toBeGreaterThan(2);
   });
 
+  it('rejects with the error of who hears its progress, and minds no other answer of an emit', async () => {
+    const { store, job } = filled();
+    const io = { open: store.io.open, emit: () => Promise.resolve({ etag: 'of a client' } as never) };
+    const onProgress = (): never => {
+      throw new RangeError('the bar is broken');
+    };
+    await expect(shared.run(job, io, { onProgress })).rejects.toThrow('the bar is broken');
+    expect((await shared.run(job, io)).rowsRead).toBe(600);
+  });
+
   it('rejects with the very error of a read or an emit', async () => {
     const { store, job } = filled();
     const pool = shared;
