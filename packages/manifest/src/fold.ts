@@ -4,7 +4,7 @@
  * Invariants:
  * - Committed edits are folded, and a large one together with its own commit. That segment is of this attempt alone:
  *   reused after a lost race, it would erase the winner.
- * - The tail stays within {@link TAIL_BYTES_MAX}: all heads of a store are read in one call. What folding cannot shorten, such as
+ * - The tail stays within {@link TAIL_BYTES_MAX}, or twice that while no object can be written: all heads of a store are read in one call. What folding cannot shorten, such as
  *   horizons, does not count, or a head that has many would be folded by every change; nor does the content of files, which
  *   whoever adds it keeps within bounds.
  */
@@ -38,6 +38,12 @@ export function needsFold(
   const editBytes = encodedEditBytes(edit);
   if (head.tail.length >= tailEditsMax || headBytes + editBytes > REGISTER_BYTES_MAX) return true;
   return headBytes + editBytes > TAIL_BYTES_MAX && factBytes([...head.tail, edit]) > TAIL_BYTES_MAX;
+}
+
+/** Tells whether an edit may join a tail that is due and cannot be folded: that may become twice as long. */
+export function fitsUnfolded(head: Head, headBytes: number, edit: Edit): boolean {
+  const fitsRegister = headBytes + encodedEditBytes(edit) <= REGISTER_BYTES_MAX;
+  return fitsRegister && factBytes([...head.tail, edit]) <= 2 * TAIL_BYTES_MAX;
 }
 
 /** Tells whether an edit is too large for a tail. */

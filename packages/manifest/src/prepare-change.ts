@@ -14,7 +14,7 @@
 import { ClorthoError, isClorthoError, type Random } from '@clortho/base';
 import { checkReadable, encodeHead, encodeSegment } from './codec.ts';
 import { type Edit, withoutContent } from './edit.ts';
-import { isLargeEdit, needsFold, planFold } from './fold.ts';
+import { fitsUnfolded, isLargeEdit, needsFold, planFold } from './fold.ts';
 import { advanceHead, type Head, type HeadPatch } from './head.ts';
 import type { ManifestContext } from './manifest-context.ts';
 import { segmentKey, segmentSize } from './segment.ts';
@@ -74,7 +74,13 @@ export async function prepareChange(
     next = await foldTail(context, { head: advanceHead(head, edit, patch), files, folded }, version);
   } else {
     const isDue = needsFold(head, state.headBytes, edit, context.tailEditsMax);
-    const base = isDue ? await foldTail(context, state, version) : state;
+    const unfolded = (error: unknown): Folded => {
+      // Or a full disk would stay full: garbage is deleted only below a floor that was raised.
+      const isExcused = patch.gcFloor !== undefined && isClorthoError(error, 'CLORTHO_UNAVAILABLE');
+      if (isExcused && fitsUnfolded(head, state.headBytes, edit)) return state;
+      throw error;
+    };
+    const base = isDue ? await foldTail(context, state, version).catch(unfolded) : state;
     const isRemoved = (id: string): boolean => edit.removed.some((file) => file.id === id);
     const kept = edit.removed.length === 0 ? base.head : withoutContents(base.head, isRemoved);
     next = { head: advanceHead(kept, edit, patch), folded: base.folded };

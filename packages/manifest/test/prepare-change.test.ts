@@ -1,4 +1,4 @@
-import { seededRandom } from '@clortho/base';
+import { ClorthoError, seededRandom } from '@clortho/base';
 import type { Register } from '@clortho/registers';
 import { describe, expect, it } from 'vitest';
 import type { ManifestContext } from '../src/manifest-context.ts';
@@ -45,6 +45,23 @@ describe('preparing a change', () => {
     await expect(prepareChange(context, state, change, patch)).rejects.toMatchObject({
       code: 'CLORTHO_INVALID',
     });
+  });
+
+  it('raises the floor of garbage although no object can be written, as long as the tail has room', async () => {
+    const { context, state } = await newShard();
+    let last = await withFullTail(context, state);
+    const put = (): Promise<never> =>
+      Promise.reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'the disk is full'));
+    const full = { ...context, objects: Object.assign(Object.create(context.objects), { put }) };
+    const empty = (number: number) => ({ ...editOf(number, []), timestamp: 0 });
+    await expect(prepareChange(full, last, empty(20), { epoch: 1 })).rejects.toThrow('the disk is full');
+    const raise = async (): Promise<void> => {
+      for (let number = 20; ; number += 1)
+        last = await commit(full, last, empty(number), { gcFloor: fileId(number) });
+    };
+    await expect(raise()).rejects.toThrow('the disk is full');
+    expect([last.head.tail.length > 200, last.headBytes < 11_000]).toEqual([true, true]);
+    expect((await commit(context, last, empty(9999))).head.tail).toHaveLength(1);
   });
 
   it('takes new files at or above the floor of garbage only, but moves older ones', async () => {
