@@ -71,9 +71,18 @@ const PAGE_BYTES = 64 * 1024;
 const { WebAssembly: assembly } = globalThis as { WebAssembly?: WebAssemblyGlobal };
 const module = assembly === undefined ? undefined : new assembly.Module(Buffer.from(MODULE, 'base64'));
 
-/** Returns a new instance with at least `bytes` of memory; `undefined` on a runtime without WebAssembly (`--jitless`). */
+/** Each memory reserves gigabytes of addresses, which may be limited; V8 collects all garbage before it says so. */
+let areAddressesLeft = true;
+
+/** Returns a new instance with at least `bytes` of memory; `undefined` on a runtime without WebAssembly (`--jitless`) or without room for it. */
 export function newAssembly(bytes: number): Assembly | undefined {
-  if (assembly === undefined || module === undefined) return undefined;
-  const memory = new assembly.Memory({ initial: Math.ceil(bytes / PAGE_BYTES) });
-  return { functions: new assembly.Instance(module, { env: { memory } }).exports, memory };
+  if (assembly === undefined || module === undefined || !areAddressesLeft) return undefined;
+  try {
+    const memory = new assembly.Memory({ initial: Math.ceil(bytes / PAGE_BYTES) });
+    return { functions: new assembly.Instance(module, { env: { memory } }).exports, memory };
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    areAddressesLeft = false;
+    return undefined;
+  }
 }

@@ -37,8 +37,6 @@ const MEMORY_BYTES_KEPT = 96 * 1024 * 1024;
 const SPARE_MAX = 3;
 /** Instances whose work is over, for that to come. */
 const spare: Assembly[] = [];
-/** Each memory reserves gigabytes of addresses, which may be limited; V8 collects all garbage before it says so. */
-let areAddressesLeft = true;
 
 /** See the module. */
 export class BlockWorkshop {
@@ -57,7 +55,7 @@ export class BlockWorkshop {
 
   /** Returns one that nobody else uses; `undefined` on a runtime without WebAssembly, or without room for its memory. */
   static take(): BlockWorkshop | undefined {
-    const assembly = spare.pop() ?? another();
+    const assembly = spare.pop() ?? newAssembly(MEMORY_BYTES);
     return assembly && new BlockWorkshop(assembly);
   }
 
@@ -100,15 +98,5 @@ export class BlockWorkshop {
     this.#isReleased = true;
     const isKept = spare.length < SPARE_MAX && this.#assembly.memory.buffer.byteLength <= MEMORY_BYTES_KEPT;
     if (isKept) spare.push(this.#assembly);
-  }
-}
-
-function another(): Assembly | undefined {
-  try {
-    return areAddressesLeft ? newAssembly(MEMORY_BYTES) : undefined;
-  } catch (error) {
-    if (!(error instanceof RangeError)) throw error;
-    areAddressesLeft = false; // Rows go one by one where no instance is spare.
-    return undefined;
   }
 }

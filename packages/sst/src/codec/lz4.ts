@@ -1,5 +1,5 @@
 /**
- * Codec 1: LZ4 blocks, in WebAssembly, and in TypeScript where a runtime has none (`--jitless`). Both read what the other wrote.
+ * Codec 1: LZ4 blocks, in WebAssembly, and in TypeScript where a runtime has none (`--jitless`) or no room for its memory (`ulimit -v`). Both read what the other wrote.
  *
  *     memory of the module   [ table of places, 16 KiB | input | slack | output | slack ]
  *
@@ -45,12 +45,12 @@ function createAssembly(): Codec | undefined {
   if (first === undefined) return undefined;
   let kept = first;
   /** Returns a memory with room for an input and an output; a large one is given back once it was used. */
-  const workshopFor = (inputBytes: number, outputBytes: number): Workshop => {
+  const workshopFor = (inputBytes: number, outputBytes: number): Workshop | undefined => {
     const needed = INPUT_START + inputBytes + outputBytes + 2 * SLACK_BYTES;
     if (needed <= kept.bytes.length) return kept;
     const isKept = needed <= MEMORY_BYTES_KEPT;
-    const made = newWorkshop(isKept ? 2 ** Math.ceil(Math.log2(needed)) : needed) as Workshop;
-    if (isKept) kept = made;
+    const made = newWorkshop(isKept ? 2 ** Math.ceil(Math.log2(needed)) : needed);
+    if (isKept) kept = made ?? kept;
     return made;
   };
   return {
@@ -58,13 +58,17 @@ function createAssembly(): Codec | undefined {
     id: 1,
     expansionMax: EXPANSION_MAX,
     compress(raw) {
-      const { functions, bytes } = workshopFor(raw.length, raw.length + Math.floor(raw.length / 255) + 16);
+      const workshop = workshopFor(raw.length, raw.length + Math.floor(raw.length / 255) + 16);
+      if (workshop === undefined) return lz4Compress(raw);
+      const { functions, bytes } = workshop;
       const target = INPUT_START + raw.length + SLACK_BYTES;
       bytes.set(raw, INPUT_START);
       return bytes.subarray(target, target + functions.compress(INPUT_START, raw.length, target));
     },
     decompress(stored, rawBytes, passing = false) {
-      const { functions, bytes } = workshopFor(stored.length, rawBytes);
+      const workshop = workshopFor(stored.length, rawBytes);
+      if (workshop === undefined) return lz4Decompress(stored, rawBytes);
+      const { functions, bytes } = workshop;
       const target = INPUT_START + stored.length + SLACK_BYTES;
       bytes.set(stored, INPUT_START);
       // What fails returns 2^32 - 1, which JavaScript sees as -1.

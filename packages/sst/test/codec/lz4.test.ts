@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { compressSync, uncompressSync } from 'lz4-napi';
 import { describe, expect, it } from 'vitest';
@@ -157,3 +158,16 @@ function noise(length: number, seed = 1): Uint8Array {
   let state = seed;
   return Uint8Array.from({ length }, () => (state = (Math.imul(state, 1103515245) + 12345) | 0) >>> 24);
 }
+
+it.each(['before', 'after'])('does without WebAssembly where addresses run out %s it is loaded', (when) => {
+  const refuse = `WebAssembly.Memory = function () { throw new RangeError('could not allocate memory'); };`;
+  const script = `
+    ${when === 'before' ? refuse : ''}
+    const { lz4 } = await import('${new URL('../../dist/codec/lz4.js', import.meta.url).href}');
+    ${refuse}
+    const raw = Buffer.alloc(500_000, 'large');
+    console.log(raw.equals(lz4.decompress(lz4.compress(raw), raw.length)));`;
+  expect(execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })).toBe(
+    'true\n',
+  );
+});
