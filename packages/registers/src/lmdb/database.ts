@@ -35,9 +35,6 @@ export interface Database {
   readonly mark: CommitMark;
 }
 
-/** Its CommonJS build is one file and loads in half the time of the others: that is most of what opening a store takes. */
-const { open } = createRequire(import.meta.url)('lmdb') as typeof Lmdb;
-
 const GATE = 'registers.gate';
 /** Readers are counted per thread over all processes on the file; LMDB's own default is 126. */
 const READERS_MAX = 1024;
@@ -50,9 +47,11 @@ const NEW_BYTES = 1024 * 1024;
  * @throws {ClorthoError} `CLORTHO_CORRUPT` if the file is damaged or no LMDB file; what LMDB throws.
  */
 export async function openDatabase(path: string): Promise<Database> {
-  if (await isPresent(path)) await checkLmdbFile(path);
-  else await checkRoom(dirname(path));
-  const gate = openFileAt(join(dirname(path), GATE));
+  const gatePath = join(dirname(path), GATE);
+  const present = await Promise.all([path, `${path}-lock`, gatePath, `${gatePath}-lock`].map(isPresent));
+  if (present[0] === true) await checkLmdbFile(path);
+  if (present.includes(false)) await checkRoom(dirname(path));
+  const gate = openFileAt(gatePath);
   return gate.transactionSync(() => {
     const data = openFileAt(path);
     const mark = new CommitMark(path);
@@ -81,6 +80,9 @@ export async function closeDatabase({ data, gate, mark }: Database): Promise<voi
 }
 
 function openFileAt(path: string): Binary {
+  // Its CommonJS build is one file and loads in half the time of the others: that is most of what opening a store takes. Not with this
+  // module: an exit has to wait for it, or the addon aborts the process.
+  const { open } = createRequire(import.meta.url)('lmdb') as typeof Lmdb;
   return open<Uint8Array, Uint8Array>({
     path,
     noSubdir: true,

@@ -88,6 +88,13 @@ async function existing(path: string, directory: string): Promise<string> {
   try {
     return await realpath(path);
   } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    if (code !== 'ENOENT' && code !== 'ENOTDIR')
+      throw new ClorthoError(
+        'CLORTHO_UNAVAILABLE',
+        `cannot open registers: directory=${directory} reason=${code}`,
+        { cause },
+      );
     throw new ClorthoError('CLORTHO_NOT_FOUND', `no registers here: directory=${directory}`, { cause });
   }
 }

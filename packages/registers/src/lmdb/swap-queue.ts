@@ -159,7 +159,11 @@ export function swapQueue(
 }
 
 function notApplied(path: string, cause: unknown): ClorthoError {
-  return new ClorthoError('CLORTHO_UNAVAILABLE', `the swap was not written: file=${path}`, { cause });
+  return new ClorthoError(
+    'CLORTHO_UNAVAILABLE',
+    `the swap was not written: file=${path} reason=${String(cause)}`,
+    { cause },
+  );
 }
 
 function mayBeApplied(path: string, cause?: unknown): ClorthoError {
