@@ -21,7 +21,7 @@ const now = () => process.hrtime.bigint();
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 const text = (bytes) => new TextDecoder().decode(bytes);
 
-const registers = await openFightRegisters(place);
+const registers = await untilAnswered(() => openFightRegisters(place));
 const onEvent = (event) => {
   if (event.type === 'lost' && event.reason !== 'released' && event.reason !== 'handed over')
     write('lost', event.reason);
@@ -31,16 +31,17 @@ let isOver = false;
 process.on('SIGTERM', () => {
   isOver = true;
 });
-const session = await start();
+const session = await untilAnswered(() => LeaseSession.start({ registers, name, ...times, onEvent }));
 // Several resources at a time, a random one after the other.
 await Promise.all(Array.from({ length: 8 }, fight));
 await session.close();
 await registers.close();
 
-async function start() {
+/** Another process may be stopped with the lock of the registers, or this one cut off. */
+async function untilAnswered(call) {
   for (;;) {
     try {
-      return await LeaseSession.start({ registers, name, ...times, onEvent });
+      return await call();
     } catch (error) {
       if (!isPassing(error)) throw error;
     }
