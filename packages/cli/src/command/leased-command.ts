@@ -34,6 +34,9 @@ export class LeasedProcess {
   readonly #child: ChildProcess;
   readonly #isGroup: boolean;
   readonly #ended: Promise<number>;
+  /** Ctrl-Z would stop the renewals, and not a command in a group of its own. */
+  readonly #refuseStop = (): void =>
+    this.#context.terminal.error('clortho: a command under a lease cannot be suspended');
 
   /** Starts the command. @throws {ClorthoError} as `Lease.assertValid` does. */
   constructor(context: CommandContext, command: LeasedCommand) {
@@ -43,6 +46,7 @@ export class LeasedProcess {
     this.#command = command;
     this.#isGroup = !process.stdin.isTTY;
     lease.assertValid();
+    if (this.#isGroup) process.on('SIGTSTP', this.#refuseStop);
     this.#child = spawn(file, parameters, {
       stdio: 'inherit',
       detached: this.#isGroup,
@@ -65,11 +69,7 @@ export class LeasedProcess {
     const { lease } = this.#command;
     const over = new AbortController();
     const onLost = (): void => this.#stop(over.signal);
-    // Ctrl-Z would stop the renewals, and not a command in a group of its own.
-    const onStop = (): void =>
-      this.#context.terminal.error('clortho: a command under a lease cannot be suspended');
     lease.signal.addEventListener('abort', onLost);
-    if (this.#isGroup) process.on('SIGTSTP', onStop);
     try {
       const code = await this.#ended;
       // What the command leaves behind must not outlive the lease, either.
@@ -78,7 +78,7 @@ export class LeasedProcess {
       if (code !== 0) throw new ProgramEnded(code);
     } finally {
       over.abort();
-      process.off('SIGTSTP', onStop);
+      process.off('SIGTSTP', this.#refuseStop);
       lease.signal.removeEventListener('abort', onLost);
     }
   }
