@@ -87,7 +87,9 @@ describe('a resource is free', () => {
     const [a, b] = [await world.start('a', { registers }), await world.start('b')];
     await expect(world.pass(a.tryAcquire('x'))).rejects.toThrow(code('CLORTHO_OUTCOME_UNKNOWN'));
     isDelaying = false;
-    expect((await world.pass(b.acquire('x', { waitMs: 5000 }))).valid).toBe(true);
+    await world.clock.advance(3 * TIMES.renewMs);
+    // The first token went with the late claim.
+    expect((await b.tryAcquire('x'))?.token).toBe(2);
     await world.pass(Promise.all([a.close(), b.close()]));
   });
 
