@@ -27,6 +27,7 @@ export async function call(
     error: (text) => {
       error += `${text}\n`;
     },
+    remark: (text) => terminal.error(text),
     isInteractive: false,
     isScreen,
     hasColour: false,

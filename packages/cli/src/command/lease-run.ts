@@ -127,6 +127,6 @@ async function reported(context: CommandContext, tidying: Promise<void>): Promis
   try {
     await tidying;
   } catch (error) {
-    context.terminal.error(`clortho: the names of killed runs were not freed: error=${String(error)}`);
+    context.terminal.remark(`clortho: the names of killed runs were not freed: error=${String(error)}`);
   }
 }

@@ -9,7 +9,8 @@
  * terminal it stays in the group of its parent, or it could not read from it: the signals go to the command alone then.
  *
  * Invariants:
- * - From its start to its end the command is watched, whatever signals come and whatever comes of sending them.
+ * - From its start to its end the command is watched, whatever signals come and whatever comes of sending them. So nothing waits for the
+ *   error stream, which the command may have filled.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { ClorthoError, systemClock } from '@clortho/base';
@@ -36,7 +37,7 @@ export class LeasedProcess {
   readonly #ended: Promise<number>;
   /** Ctrl-Z would stop the renewals, and not a command in a group of its own. */
   readonly #refuseStop = (): void =>
-    this.#context.terminal.error('clortho: a command under a lease cannot be suspended');
+    this.#context.terminal.remark('clortho: a command under a lease cannot be suspended');
 
   /** Starts the command. @throws {ClorthoError} as `Lease.assertValid` does. */
   constructor(context: CommandContext, command: LeasedCommand) {
@@ -108,7 +109,7 @@ export class LeasedProcess {
     } catch (error) {
       if (errnoOf(error) === 'ESRCH') return;
       const { lease } = this.#command;
-      this.#context.terminal.error(
+      this.#context.terminal.remark(
         `clortho: the command could not be sent ${signal} and runs on: pid=${pid} ` +
           `error=${errnoOf(error)} lease=${lease.lost ?? 'held'}`,
       );

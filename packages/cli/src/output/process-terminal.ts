@@ -3,11 +3,12 @@
  *
  * Invariants:
  * - A reader that goes away (`clortho scan | head`) ends the process quietly.
+ * - An error stream that is closed fails nothing.
  * - A result that does not fit on the disk is an error of the command that writes it.
  * - `NO_COLOR`, a dumb terminal or a pipe turn colours off (https://no-color.org).
  */
 import { once } from 'node:events';
-import { writeSync } from 'node:fs';
+import { write, writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { Writable } from 'node:stream';
 import type { Terminal } from './terminal.ts';
@@ -22,6 +23,9 @@ export function processTerminal(): Terminal {
     if (error.code === 'EPIPE') process.exit();
     throw error;
   });
+  // There is nowhere to tell of it, and no reason to leave the work undone.
+  stderr.on('error', () => undefined);
+  let isRemarking = false;
   const put = isFile(stdout)
     ? (text: string) => writeWhole(stdout.fd, text)
     : (text: string) => stdout.write(text);
@@ -35,6 +39,14 @@ export function processTerminal(): Terminal {
     },
     error(text) {
       stderr.write(`${text}\n`);
+    },
+    remark(text) {
+      if (isRemarking) return;
+      isRemarking = true;
+      // On a thread: the stream would wait for a full pipe, or a terminal that was stopped.
+      write(stderr.fd, `${text}\n`, () => {
+        isRemarking = false;
+      });
     },
     isInteractive: stderr.isTTY && env['TERM'] !== 'dumb',
     isScreen: stdout.isTTY,

@@ -8,6 +8,8 @@ export interface Terminal {
   write(text: string, signal?: AbortSignal): Promise<void>;
   /** Writes one line about the run, on the error stream. */
   error(text: string): void;
+  /** As {@link Terminal.error}, for a process that must not be held up: the line is lost if the one before has not been taken yet. */
+  remark(text: string): void;
   /** Whether the error stream redraws lines: progress bars make sense. */
   readonly isInteractive: boolean;
   /** Whether results go to a screen, which obeys the control characters in them. */

@@ -1,10 +1,13 @@
 import { spawn } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
+import { once } from 'node:events';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClorthoError } from '@clortho/base';
 import { decodeSession, LeaseSession, listSessions, sessionKey } from '@clortho/lease';
-import { lmdbRegisterStore, type RegisterStore } from '@clortho/registers';
+import { lmdbRegisterStore, memoryRegisterStore, type RegisterStore } from '@clortho/registers';
+import { virtualClock } from '@clortho/testkit';
 import { expect, test } from 'vitest';
+import { acquireInTime } from '../../src/command/acquire-in-time.ts';
 import { startUnnamed } from '../../src/command/unnamed-session.ts';
 import { BIN, clortho, jsonOf, withDirectory } from '../cli.ts';
 import { call } from '../in-process.ts';
@@ -292,3 +295,54 @@ test(
     }),
   60_000,
 );
+
+test.each(['full', 'closed'])(
+  'nor does it where the error stream is %s',
+  (state) =>
+    withDirectory(async (directory) => {
+      const run = ['lease', 'run', 'job', '--url', `lmdb:${directory}`, '--duration', '2000'];
+      const wait = `until [ -e '${directory}/done' ]; do sleep 0.1; done`;
+      const script = `head -c 65536 /dev/zero >&2; sleep 0.2; kill -TSTP $PPID; echo begun; ${wait}`;
+      // A pipe of the system, which Node does not make.
+      const piped = `exec 3>&1; "$@" 2>&1 >&3 | { ${state === 'full' ? wait : 'true'}; }`;
+      const first = spawn('sh', ['-c', piped, 'sh', process.execPath, BIN, ...run, ...shell(script)]);
+      const ended = once(first, 'close');
+      try {
+        await once(first.stdout, 'data');
+        expect(await clortho([...run, '--wait', '4000', ...shell('echo too')])).toMatchObject({
+          code: 1,
+          out: '',
+        });
+      } finally {
+        await writeFile(join(directory, 'done'), '');
+        await ended;
+      }
+    }),
+  60_000,
+);
+
+test('a run that does not wait does not follow an owner that has done its work meanwhile', async () => {
+  const [registers, clock] = [memoryRegisterStore(), virtualClock()];
+  const owner = await LeaseSession.start({ registers, clock, name: 'owner' });
+  const late = await LeaseSession.start({ registers, clock, name: 'late' });
+  const lease = await owner.acquire('job');
+  const refused = expect(acquireInTime(late, 'job', 0, new AbortController().signal)).rejects.toMatchObject({
+    code: 'CLORTHO_UNAVAILABLE',
+  });
+  await clock.advance(100);
+  await lease.release();
+  expect(await clock.advanceUntil(refused, 1000)).toBe(true);
+  await Promise.all([owner.close(), late.close()]);
+});
+
+test('a run that does not wait outlasts an heir that does not come', async () => {
+  const [registers, clock] = [memoryRegisterStore(), virtualClock()];
+  const start = (name: string) => LeaseSession.start({ registers, clock, name });
+  const [owner, heir, late] = await Promise.all([start('owner'), start('heir'), start('late')]);
+  await (await owner.acquire('job')).handOver('heir');
+  await Promise.all([owner.close(), heir.close()]);
+  const taken = acquireInTime(late, 'job', 0, new AbortController().signal);
+  await clock.advanceUntil(taken, 2 * late.timing.durationMs);
+  expect((await taken).token).toBe(2);
+  await late.close();
+});

@@ -15,7 +15,7 @@ async function start(script: string) {
   const session = await LeaseSession.start({ registers: memoryRegisterStore(), name: 'a' });
   const lease = await session.acquire('job');
   const said: string[] = [];
-  const terminal = { error: (text: string) => said.push(text) } as unknown as Terminal;
+  const terminal = { remark: (text: string) => said.push(text) } as unknown as Terminal;
   const command = { program: ['sh', '-c', script], lease, graceMs: GRACE_MS, lateMs: () => 0 };
   const running = new LeasedProcess({ terminal, environment: process.env }, command);
   return { session, lease, said, running };

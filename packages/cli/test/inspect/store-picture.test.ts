@@ -11,6 +11,7 @@ function terminal(columns: number): Terminal {
     line: () => undefined,
     write: () => Promise.resolve(),
     error: () => undefined,
+    remark: () => undefined,
     isInteractive: false,
     isScreen: false,
     hasColour: false,

@@ -7,6 +7,7 @@ const plain: Terminal = {
   line: () => undefined,
   write: () => Promise.resolve(),
   error: () => undefined,
+  remark: () => undefined,
   isInteractive: false,
   isScreen: false,
   hasColour: false,
