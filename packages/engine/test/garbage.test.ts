@@ -1,4 +1,5 @@
 /** Garbage collection: deletes what nothing references, and nothing else. */
+import { ClorthoError } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
@@ -37,6 +38,36 @@ describe('gc', () => {
     expect((await rowsOf(again.scan())).length).toBe(70);
     expect(await codeOf(() => again.gc())).toBe('none');
     await again.close();
+  });
+
+  it('empties a full disk of what a snapshot held, however often the floor was raised meanwhile', async () => {
+    const clock = virtualClock();
+    const backends = newBackends();
+    let isFull = false;
+    const objects = hookedObjects(backends.objects, (call, key) => {
+      if (call === 'delete' && key.startsWith('sst/')) isFull = false;
+      if (call === 'put' && isFull) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'the disk is full');
+    });
+    const store = await open('memory:', {
+      ...quiet,
+      ...backends,
+      objects: { ...objects, isLocal: true },
+      clock,
+    });
+    const collect = () => clock.advance(2).then(() => store.gc());
+    for (const key of ['a', 'b']) await store.put(key, 'v');
+    const snapshot = await store.snapshot();
+    await store.compact();
+    await collect();
+    await collect();
+    isFull = true;
+    let code = 'none';
+    for (let pass = 0; pass < 2000 && code === 'none'; pass += 1) code = await codeOf(collect);
+    expect(code).toBe('CLORTHO_UNAVAILABLE');
+    await snapshot.close();
+    expect((await collect()).objectsDeleted).toBeGreaterThanOrEqual(2);
+    expect(await rowsOf(store.scan())).toEqual(['a=v', 'b=v']);
+    await store.close();
   });
 
   it('takes nothing from a writer in flight: it uploads again and commits', async () => {

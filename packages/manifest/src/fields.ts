@@ -85,7 +85,11 @@ export class FieldReader {
   record<T>(read: (value: unknown) => T): Record<string, T> {
     const value = this.#take();
     // Byte strings and the extension types of MessagePack are objects too.
-    if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) {
+    if (
+      typeof value !== 'object' ||
+      value === null ||
+      (Object.getPrototypeOf(value) ?? Object.prototype) !== Object.prototype
+    ) {
       throw corruptField(this.#name, 'a map', value);
     }
     const record: Record<string, T> = {};

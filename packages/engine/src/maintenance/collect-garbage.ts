@@ -100,19 +100,33 @@ export class GarbageCollector {
     // One that was recorded before the clock was set back is of no use.
     const isKnown = this.#mark !== undefined && this.#mark <= idAtTime(Math.max(nowMs, aboveMs));
     const mark = isKnown ? this.#mark : undefined;
-    const found = await this.#collect(mark, isAhead ? lowestFloor(heads) : undefined, signal);
+    const found = await this.#collectInRoom(mark, isAhead ? lowestFloor(heads) : undefined, signal);
     const longAgo = idAtTime(Math.max(0, sinceMs - GRACE_MS));
     const isAll = mark !== undefined || found.oldestWaiting >= longAgo;
     const more = isAll ? undefined : (await this.#collect(longAgo, undefined, signal)).result;
     // Whoever gave up may try again at once: that is no second pass.
     throwIfAborted(signal);
     this.#mark = idAtTime(isAhead ? aboveMs : sinceMs);
-    if (more === undefined) return found.result;
-    return {
-      ...more,
-      objectsDeleted: found.result.objectsDeleted + more.objectsDeleted,
-      bytesDeleted: found.result.bytesDeleted + more.bytesDeleted,
-    };
+    return more === undefined ? found.result : together(found.result, more);
+  }
+
+  /** As `#collect`. Where a full disk keeps the floor from rising, what lies below it already may make the room. */
+  async #collectInRoom(
+    mark: string | undefined,
+    limit: string | undefined,
+    signal: AbortSignal | undefined,
+  ): Promise<Collected> {
+    try {
+      return await this.#collect(mark, limit, signal);
+    } catch (error) {
+      const mayBeFull =
+        this.#context.manifest.objects.isLocal === true && isClorthoError(error, 'CLORTHO_UNAVAILABLE');
+      if (mark === undefined || !mayBeFull) throw error;
+      const { result } = await this.#collect(undefined, limit, signal);
+      if (result.objectsDeleted === 0) throw error;
+      const again = await this.#collect(mark, limit, signal);
+      return { ...again, result: together(result, again.result) };
+    }
   }
 
   /**
@@ -229,6 +243,14 @@ export class GarbageCollector {
     const bytesDeleted = doomed.reduce((sum, { bytes }) => sum + bytes, 0);
     return { objectsDeleted: doomed.length, bytesDeleted, objectsWaiting, oldestWaiting };
   }
+}
+
+function together(first: GcResult, second: GcResult): GcResult {
+  return {
+    ...second,
+    objectsDeleted: first.objectsDeleted + second.objectsDeleted,
+    bytesDeleted: first.bytesDeleted + second.bytesDeleted,
+  };
 }
 
 function lowestFloor(shards: readonly ShardState[]): string {

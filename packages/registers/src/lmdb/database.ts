@@ -48,9 +48,9 @@ const NEW_BYTES = 1024 * 1024;
  */
 export async function openDatabase(path: string): Promise<Database> {
   const gatePath = join(dirname(path), GATE);
-  const present = await Promise.all([path, `${path}-lock`, gatePath, `${gatePath}-lock`].map(isPresent));
-  if (present[0] === true) await checkLmdbFile(path);
-  if (present.includes(false)) await checkRoom(dirname(path));
+  const blocks = await Promise.all([path, `${path}-lock`, gatePath, `${gatePath}-lock`].map(blocksOf));
+  if (blocks[0] !== undefined) await checkLmdbFile(path);
+  if (blocks.some((count = 0) => count === 0)) await checkRoom(dirname(path));
   const gate = openFileAt(gatePath);
   return gate.transactionSync(() => {
     const data = openFileAt(path);
@@ -128,9 +128,10 @@ async function checkRoom(directory: string): Promise<void> {
   throw new ClorthoError('CLORTHO_UNAVAILABLE', `the disk is full: directory=${directory}`);
 }
 
-async function isPresent(path: string): Promise<boolean> {
+/** Returns how many blocks of the disk a file has; `undefined` if there is no such file. */
+async function blocksOf(path: string): Promise<number | undefined> {
   return stat(path).then(
-    () => true,
-    () => false,
+    ({ blocks }) => blocks,
+    () => undefined,
   );
 }
