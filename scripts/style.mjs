@@ -4,7 +4,7 @@
  *     node scripts/style.mjs [workspace]          default: this one
  *
  * Sources: a header comment, a comment on every export, explicit re-exports, kebab-case names that say something,
- * no clock of their own, constant texts in `invariant`, error messages in lower case. Tests: none switched off.
+ * no clock of their own, no `instanceof` of what other realms have, constant texts in `invariant`, error messages in lower case. Tests: none switched off.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -27,6 +27,13 @@ const UNFINISHED = /\b(?:TODO|FIXME|XXX|HACK)\b/;
 const CAPITALIZED = /^[A-Z][a-z]/;
 /** These own the clock or stand at the edge of the system. */
 const MAY_READ_TIME = /^packages\/(?:base\/src\/(?:clock|random)\.ts$|cli\/)/;
+/** These are programs of their own, or tell realms apart. */
+const MAY_ASSUME_REALM = /^packages\/(?:base\/src\/realms\.ts$|cli\/|bench\/)/;
+const OF_ANY_REALM = new Map([
+  ['Error', 'isError'],
+  ['Uint8Array', 'isBytes'],
+  ['Date', 'isDate'],
+]);
 const SWITCHES = new Set(['skip', 'only', 'todo', 'fails']);
 const RUNNERS = new Set(['test', 'it', 'describe', 'suite']);
 
@@ -81,6 +88,7 @@ function checkSource(file, report) {
   });
   visit(file, (node) => {
     if (!MAY_READ_TIME.test(file.fileName)) checkTime(node, report);
+    if (!MAY_ASSUME_REALM.test(file.fileName)) checkRealm(node, report);
     checkCall(node, report);
   });
 }
@@ -118,6 +126,13 @@ function checkTime(node, report) {
       (node.arguments?.length ?? 0) === 0) ||
     (ts.isCallExpression(node) && ['Date', 'Date.now', 'Math.random'].includes(node.expression.getText()));
   if (readsNow) report(node.getStart(), `take time and chance from a Clock and a Random: ${node.getText()}`);
+}
+
+function checkRealm(node, report) {
+  if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.InstanceOfKeyword) return;
+  const better = OF_ANY_REALM.get(node.right.getText());
+  if (better !== undefined)
+    report(node.getStart(), `use ${better}, which holds under Jest, too: ${node.getText()}`);
 }
 
 function checkCall(node, report) {

@@ -15,7 +15,7 @@ const GOOD = {
   'sst/src/block/first-block.ts': `${HEADER}/** A block. */\nexport const block = 1;`,
   'sst/src/open.ts':
     `${HEADER}import { at } from './at.ts';\n/** Opens. */\nexport function open(): void;\nexport function open(a?: Date): void {\n` +
-    `invariant(a instanceof Date, 'a time', a);\nthrow new ClorthoError('CLORTHO_INVALID', \`time is off: \${at}\`); }`,
+    `invariant(isDate(a), 'a time', a);\nthrow new ClorthoError('CLORTHO_INVALID', \`time is off: \${at}\`); }`,
   'base/src/clock.ts': `${HEADER}const now = (): number => Date.now();`,
   'sst/test/open.test.ts': `test.each([1])('opens %s', () => {});`,
 };
@@ -27,6 +27,7 @@ const PLANTED = [
   ['a name that says nothing', 'sst/src/block-utils.ts', HEADER, 'name it after the thing'],
   ['an unfinished place', 'sst/src/half.ts', `${HEADER}// ${UNFINISHED}: the rest`, 'finish what is marked'],
   ['the present time', 'sst/src/now.ts', `${HEADER}const at = new Date();`, 'take time and chance'],
+  ['a class of one realm', 'sst/src/own.ts', `${HEADER}const is = a instanceof Error;`, 'use isError'],
   ['a random number', 'sst/src/dice.ts', `${HEADER}const at = Math.random();`, 'take time and chance'],
   [
     'a built text',

@@ -4,8 +4,13 @@
  * Invariants:
  * - `now()` is for labels and timestamps; durations are measured with `monotonic()`.
  * - An aborted sleep leaves no timer behind.
+ * - The clock of the machine runs on where a test has faked the timers: one that was swallowed would hold up a store for good.
  */
+import { performance } from 'node:perf_hooks';
+import timers from 'node:timers';
 import { abortedError, addAbortListener, removeAbortListener } from './abort.ts';
+
+const { clearTimeout, setImmediate, setTimeout } = timers;
 
 /** How a sleep is meant. */
 export interface SleepOptions {

@@ -5,6 +5,7 @@
  * - A message is lower case and ends in facts: `block checksum mismatch: file=… offset=…`.
  * - `code` is stable across versions and package copies; `instanceof` is not.
  */
+import { isError } from './realms.ts';
 
 /** What the caller should do; see the table in the README. */
 export type ErrorCode =
@@ -34,6 +35,6 @@ export class ClorthoError extends Error {
 
 /** Tells whether `error` carries `code` (any Clortho code when omitted), whichever package copy threw it. */
 export function isClorthoError(error: unknown, code?: ErrorCode): error is ClorthoError {
-  if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return false;
+  if (!isError(error) || !('code' in error) || typeof error.code !== 'string') return false;
   return code === undefined ? error.code.startsWith('CLORTHO_') : error.code === code;
 }

@@ -49,6 +49,7 @@ export { LatencyHistogram, type LatencySummary } from './latency-histogram.ts';
 export { type Limiter, limiter } from './limiter.ts';
 export { pooledCopy } from './pooled-copy.ts';
 export { type Random, randomBelow, randomFraction, seededRandom, systemRandom } from './random.ts';
+export { isBytes, isDate, isError } from './realms.ts';
 export { type Renewable, type RenewableOptions, renewable } from './renewable.ts';
 export { type RetryContext, type RetryPolicy, type RetryVerdict, retry } from './retry.ts';
 export { Rounds } from './rounds.ts';

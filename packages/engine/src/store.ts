@@ -606,7 +606,7 @@ export class Store {
       files,
       clock: this.#parts.manifest.clock,
       cacheBytes: Math.ceil((options.cacheBytes ?? CACHE_BYTES) * (1 - ROW_FRACTION)),
-      tableBytes: options.tableBytes ?? 64 * MIB,
+      tableBytes: Math.floor(options.tableBytes ?? 64 * MIB),
       collectors: (family) => catalog.collectorsOf(family),
     });
   }

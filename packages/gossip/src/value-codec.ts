@@ -1,5 +1,5 @@
 /** Values of users: MessagePack, made and read at the edge; in between they are bytes. */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isBytes } from '@clortho/base';
 import { Packr } from 'msgpackr';
 import { DEPTH_MAX, isMessagePack } from './item/message-pack.ts';
 
@@ -42,7 +42,7 @@ export function decodeValue(bytes: Uint8Array): GossipValue {
 
 /** Byte strings of the decoder are views of the stored bytes. */
 function owned(value: GossipValue): GossipValue {
-  if (value instanceof Uint8Array) return new Uint8Array(value);
+  if (isBytes(value)) return new Uint8Array(value);
   if (Array.isArray(value)) return value.map((one: GossipValue) => owned(one));
   if (value === null || typeof value !== 'object') return value;
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, owned(one)]));
@@ -51,7 +51,7 @@ function owned(value: GossipValue): GossipValue {
 /** Tells whether a value comes back as what it is; one that is nested too deeply does not. */
 function isPlain(value: unknown, depth: number): boolean {
   if (depth > DEPTH_MAX) return false;
-  if (value === null || value instanceof Uint8Array) return true;
+  if (value === null || isBytes(value)) return true;
   if (Array.isArray(value)) return value.every((one) => isPlain(one, depth + 1));
   if (typeof value === 'string') return value.isWellFormed();
   if (typeof value !== 'object') return typeof value === 'boolean' || typeof value === 'number';

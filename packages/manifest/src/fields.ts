@@ -6,7 +6,7 @@
  *   and writing it back would lose them.
  * - Byte strings are copied out: a decoded value never keeps its input alive.
  */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isBytes } from '@clortho/base';
 
 /** Reads the fields of one array in order. */
 export class FieldReader {
@@ -56,7 +56,7 @@ export class FieldReader {
   /** Returns the next field, a byte string, as a copy. */
   bytes(): Uint8Array {
     const value = this.#take();
-    if (!(value instanceof Uint8Array)) throw corruptField(this.#name, 'a byte string', value);
+    if (!isBytes(value)) throw corruptField(this.#name, 'a byte string', value);
     return new Uint8Array(value);
   }
 

@@ -18,6 +18,7 @@ import {
   type Clock,
   ClorthoError,
   isClorthoError,
+  isError,
   type Random,
   type RetryPolicy,
   type RetryVerdict,
@@ -155,5 +156,5 @@ function outcomeUnknown({ name }: AttemptContext, cause: unknown): ClorthoError 
 /** Returns the name and text of an error for a message. */
 export function reasonOf(error: unknown): string {
   if (isClorthoError(error)) return error.message;
-  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+  return isError(error) ? `${error.name}: ${error.message}` : String(error);
 }

@@ -4,7 +4,7 @@
  * Source: the retryable and definite errors of the DynamoDB and S3 developer guides; a 5xx answer and a broken
  * connection say nothing about whether the request took effect.
  */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isError } from '@clortho/base';
 import { type Failure, reasonOf } from './attempts.ts';
 
 /** Certainly had no effect: too many requests at a time. */
@@ -135,7 +135,7 @@ interface Facts {
 }
 
 function facts(error: unknown): Facts {
-  if (!(error instanceof Error))
+  if (!isError(error))
     return { name: '', code: '', status: 0, text: String(error), isWhole: false, wasConnected: false };
   const { $metadata, code, syscall } = error as NodeJS.ErrnoException & {
     $metadata?: { httpStatusCode?: number };

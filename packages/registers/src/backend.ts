@@ -8,7 +8,7 @@
  * - A backend sees only calls that are within the limits, and only values that the caller cannot change any more.
  * - A backend without `supports.atomicMany` sees one register per call.
  */
-import { ClorthoError, throwIfAborted } from '@clortho/base';
+import { ClorthoError, isBytes, throwIfAborted } from '@clortho/base';
 import { checkChanges, checkPrefix, checkReadSize, checkReads } from './limits.ts';
 import type {
   Register,
@@ -104,7 +104,7 @@ function notOne(problem: string, found: string): ClorthoError {
 }
 
 function copyChange({ key, expect, value }: RegisterChange): RegisterChange {
-  if (value !== undefined && !(value instanceof Uint8Array))
+  if (value !== undefined && !isBytes(value))
     throw notOne('the value of a register is a Uint8Array', `${typeof value} key=${key}`);
   return { key, expect, value: value === undefined ? undefined : new Uint8Array(value) };
 }

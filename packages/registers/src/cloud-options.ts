@@ -1,5 +1,5 @@
 /** What the backends in a cloud take from their callers alike. */
-import { type Clock, type Random, type RetryPolicy, systemClock, systemRandom } from '@clortho/base';
+import { type Clock, isError, type Random, type RetryPolicy, systemClock, systemRandom } from '@clortho/base';
 import { type AttemptContext, RETRY_DEFAULT } from './attempts.ts';
 
 /** An AWS access key. */
@@ -90,7 +90,7 @@ async function lookUp(credentials: () => Promise<CloudCredentials>): Promise<Sdk
   try {
     return sdkCredentials(await credentials());
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
+    const reason = isError(cause) ? cause.message : String(cause);
     throw Object.assign(new Error(reason, { cause }), { name: 'CredentialsProviderError' });
   }
 }

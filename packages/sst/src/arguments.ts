@@ -1,9 +1,9 @@
 /** Checks of what callers pass where a wrong type would not fail, but give wrong answers. */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isBytes } from '@clortho/base';
 
 /** Throws `CLORTHO_INVALID` unless `value` is bytes. */
 export function checkBytes(name: string, value: unknown): void {
-  if (value instanceof Uint8Array) return;
+  if (isBytes(value)) return;
   throw new ClorthoError('CLORTHO_INVALID', `expected a Uint8Array: ${name}=${typeof value}`);
 }
 

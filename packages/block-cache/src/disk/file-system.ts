@@ -3,8 +3,10 @@
  *
  * A `FileHandle` of `node:fs/promises` costs more than the calls it makes, so that of Node works on descriptors.
  */
+
 import * as fs from 'node:fs';
 import { promisify } from 'node:util';
+import { isError } from '@clortho/base';
 import { boundedFiles } from './bounded-files.ts';
 
 /** An open file. */
@@ -60,5 +62,5 @@ export const systemFiles: CacheFileSystem = boundedFiles({
 
 /** Tells whether `error` is one of these errors of the system. */
 export function isSystemError(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.includes(error.code as string);
+  return isError(error) && 'code' in error && codes.includes(error.code as string);
 }

@@ -2,6 +2,7 @@
  * The disk under a cache, put together from its options: the file, the access to it and the pages in it; or, if the
  * budget has no room for a page, nothing at all.
  */
+import { resolve } from 'node:path';
 import { type Clock, ClorthoError, type Random, systemClock, systemRandom } from '@clortho/base';
 import { type DiskAccess, type DiskCacheEvent, diskAccess } from './disk-access.ts';
 import { type CacheFileSystem, systemFiles } from './file-system.ts';
@@ -55,7 +56,6 @@ export interface CachePages {
  */
 export async function openPages(options: DiskCacheOptions): Promise<CachePages> {
   const {
-    directory,
     bytesMax,
     pageBytes = 256 * 1024,
     admission = 'second-miss',
@@ -67,6 +67,7 @@ export async function openPages(options: DiskCacheOptions): Promise<CachePages> 
     random = systemRandom,
     files = systemFiles,
   } = options;
+  const directory = wholePath(options.directory);
   requireInteger('bytesMax', bytesMax, 0);
   requireInteger('queueBytesMax', queueBytesMax, 0);
   requireInteger('failuresMax', failuresMax, 1);
@@ -121,6 +122,12 @@ export async function openPages(options: DiskCacheOptions): Promise<CachePages> 
 
 function noAccess(failures: number): CachePages['access'] {
   return { failures, canRead: () => false, canWrite: () => false, close: () => Promise.resolve() };
+}
+
+/** The file may be opened again when the process has another working directory. */
+function wholePath(directory: string): string {
+  if (typeof directory === 'string' && directory !== '') return resolve(directory);
+  throw new ClorthoError('CLORTHO_INVALID', `a directory is a path: directory=${String(directory)}`);
 }
 
 function requireInteger(

@@ -9,7 +9,7 @@
  *   any machine, as often as compaction likes.
  * - An operand on an absent key simply is the value.
  */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isBytes } from '@clortho/base';
 
 /** A named, versioned, associative function of two values. A new version is a new operator. */
 export interface MergeOperator {
@@ -45,7 +45,7 @@ export function mergeValues(
     );
   }
   const merged: unknown = operator.merge(older, newer);
-  if (!(merged instanceof Uint8Array)) {
+  if (!isBytes(merged)) {
     const facts = `operator=${operator.name} returned=${merged === null ? 'null' : typeof merged}`;
     throw new ClorthoError('CLORTHO_INVALID', `a merge operator returns bytes: ${facts}`);
   }

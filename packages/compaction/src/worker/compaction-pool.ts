@@ -8,7 +8,7 @@
  * comes up at all, as in a bundle, everything runs here: the process is warned once.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
-import { abortable, ClorthoError, systemClock, throwIfAborted } from '@clortho/base';
+import { abortable, ClorthoError, isError, systemClock, throwIfAborted } from '@clortho/base';
 import { executeMerge } from '../merge/execute-merge.ts';
 import type { MergeIo, MergeJob, MergeResult, MergeRunOptions } from '../merge/merge-job.ts';
 import type { CompactionFile } from '../strategy/compaction-file.ts';
@@ -194,7 +194,7 @@ function warnOnce({ message }: NoThreads): void {
 /** Outcomes are data: a task is rejected only if its worker did not live to report one. */
 function throwDeath(cause: unknown): never {
   if (cause instanceof NoThreads) throw cause;
-  const what = cause instanceof Error ? cause.message : String(cause);
+  const what = isError(cause) ? cause.message : String(cause);
   throw new ClorthoError('CLORTHO_UNAVAILABLE', `a worker thread died while it merged: ${what}`, { cause });
 }
 

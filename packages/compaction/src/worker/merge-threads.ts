@@ -7,7 +7,7 @@
  * - A task that was taken is answered: by its thread, or by a rejection. Whoever waits behind a thread that died is not forgotten, as long as
  *   `onDeath` ends these threads where they are stuck.
  */
-import { systemClock } from '@clortho/base';
+import { isError, systemClock } from '@clortho/base';
 import type { Piscina, TaskQueue } from 'piscina';
 import type { WorkerOutcome, WorkerTask } from './wire.ts';
 
@@ -23,7 +23,7 @@ type Task = Parameters<TaskQueue['push']>[0];
 /** No thread has come up: the merge was not begun. */
 export class NoThreads extends Error {
   constructor(cause: unknown) {
-    super(`no worker thread could be started: ${cause instanceof Error ? cause.message : String(cause)}`, {
+    super(`no worker thread could be started: ${isError(cause) ? cause.message : String(cause)}`, {
       cause,
     });
   }

@@ -16,7 +16,7 @@
  * - Files are put together here and not on the caller's thread: one of 30 MB takes a tenth of a second.
  */
 import type { MessagePort } from 'node:worker_threads';
-import { ClorthoError, type ErrorCode, isClorthoError } from '@clortho/base';
+import { ClorthoError, type ErrorCode, isClorthoError, isError } from '@clortho/base';
 import type { MergeJob, MergeOutputFacts, MergeProgress, MergeResult } from '../merge/merge-job.ts';
 
 /** An error as it crosses threads: structured cloning drops the code. */
@@ -63,7 +63,7 @@ export type WorkerOutcome = { readonly result: MergeResult } | { readonly error:
 export function encodeError(error: unknown, call?: number): WireError {
   const code = isClorthoError(error) ? error.code : undefined;
   const origin = call ?? (error instanceof RemoteError ? error.call : undefined);
-  if (!(error instanceof Error)) return { code, message: String(error), stack: undefined, call: origin };
+  if (!isError(error)) return { code, message: String(error), stack: undefined, call: origin };
   return { code, message: error.message, stack: error.stack, call: origin };
 }
 

@@ -1,5 +1,5 @@
 /** Checked conversion of keys, values and bounds to bytes. */
-import { ClorthoError, copyBytes, encodeUtf8 } from '@clortho/base';
+import { ClorthoError, copyBytes, encodeUtf8, isBytes } from '@clortho/base';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@clortho/sst';
 import type { Bytes } from '../api.ts';
 
@@ -35,7 +35,7 @@ export function ownedKeyBytes(key: Bytes, what = 'key'): Uint8Array {
  */
 export function owned<T>(input: T): T | Uint8Array {
   // Not `slice`: on a Buffer that is a view.
-  return input instanceof Uint8Array ? copyBytes(toBytes(input, 'bound')) : input;
+  return isBytes(input) ? copyBytes(toBytes(input, 'bound')) : input;
 }
 
 /**
@@ -48,7 +48,7 @@ export function valueBytes(value: Bytes): Uint8Array {
 }
 
 function toBytes(input: unknown, what: string): Uint8Array {
-  if (input instanceof Uint8Array) return input.length === 0 ? present(input, what) : input;
+  if (isBytes(input)) return input.length === 0 ? present(input, what) : input;
   if (typeof input === 'string') return encodeUtf8(input);
   throw new ClorthoError('CLORTHO_INVALID', `a ${what} is bytes or a string: found=${typeof input}`);
 }

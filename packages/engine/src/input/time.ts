@@ -1,11 +1,11 @@
 /** Checked conversion of moments to timestamps. */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isDate } from '@clortho/base';
 import { NEVER } from '@clortho/sst';
 import type { Timestamp } from '../api.ts';
 
 /** Returns a moment that its caller cannot change, for a call that looks at it only later. */
 export function ownedTime<T extends Timestamp | undefined>(moment: T): T | Date {
-  return moment instanceof Date ? new Date(moment.getTime()) : moment;
+  return isDate(moment) ? new Date(moment.getTime()) : moment;
 }
 
 /**
@@ -15,7 +15,7 @@ export function ownedTime<T extends Timestamp | undefined>(moment: T): T | Date 
  * @throws {ClorthoError} `CLORTHO_INVALID` if it is no safe integer of zero or more, nor a valid `Date`.
  */
 export function timestampOf(moment: Timestamp, what: string): number {
-  const timestamp = moment instanceof Date ? moment.getTime() * 1000 + 999 : moment;
+  const timestamp = isDate(moment) ? moment.getTime() * 1000 + 999 : moment;
   if (Number.isSafeInteger(timestamp) && timestamp >= 0) return timestamp;
   throw new ClorthoError(
     'CLORTHO_INVALID',
@@ -44,5 +44,5 @@ export function commitTimestampOf(moment: Timestamp): number {
  * @throws {ClorthoError} `CLORTHO_INVALID`.
  */
 export function startTimestampOf(moment: Timestamp, what: string): number {
-  return moment instanceof Date ? timestampOf(moment.getTime() * 1000, what) : timestampOf(moment, what);
+  return isDate(moment) ? timestampOf(moment.getTime() * 1000, what) : timestampOf(moment, what);
 }

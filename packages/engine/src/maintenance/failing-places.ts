@@ -8,7 +8,9 @@
  * - A failure ends only with the success of a job that takes an input of the one that failed, or when none of them is there any more,
  *   because others merged them: what succeeds beside it in the same place does not shorten its delays.
  */
+
 import type { Clock } from '@clortho/base';
+import { isError } from '@clortho/base';
 import { type CompactionFile, inputsOf, type Work } from '@clortho/compaction';
 import { type Place, placeKey } from './place.ts';
 
@@ -55,7 +57,7 @@ export class FailingPlaces {
     const failures = (this.#failures.get(key)?.failing.failures ?? 0) + 1;
     const delayMs = Math.min(DELAY_MS * 2 ** (failures - 1), DELAY_MS_MAX);
     const now = this.#clock.monotonic();
-    const error = cause instanceof Error ? cause.message : String(cause);
+    const error = isError(cause) ? cause.message : String(cause);
     const failing: FailingPlace = { shard, family: family.record.name, failures, error };
     this.#failures.set(key, { failing, work, dueAt: now + delayMs, retryAt: now + 2 * delayMs });
     return { failing, delaysMs: [delayMs, 2 * delayMs] };

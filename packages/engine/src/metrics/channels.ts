@@ -13,7 +13,7 @@
  * - Names and fields are part of the interface: fields may be added.
  */
 import { type Channel, channel } from 'node:diagnostics_channel';
-import { isClorthoError } from '@clortho/base';
+import { isClorthoError, isError } from '@clortho/base';
 
 /** What every message has. */
 export interface Message {
@@ -115,5 +115,5 @@ export const requestChannel: Channel = channel('clortho:request');
 /** Returns what a message says of an error. */
 export function errorText(error: unknown): string {
   if (isClorthoError(error)) return error.code;
-  return error instanceof Error ? error.name : typeof error;
+  return isError(error) ? error.name : typeof error;
 }

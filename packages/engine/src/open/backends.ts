@@ -11,7 +11,7 @@ import {
   s3RegisterStore,
 } from '@clortho/registers';
 import type { AwsOptions, OpenOptions } from '../options.ts';
-import { parseStoreUrl, type StoreLocation } from './url.ts';
+import type { StoreLocation } from './url.ts';
 
 /** The two substrates of a store. */
 export interface Backends {
@@ -27,19 +27,17 @@ type Substrates = Pick<Backends, 'objects' | 'registers'>;
 const sharedMemory = new Map<string, Substrates>();
 
 /**
- * Returns the backends of a URL; what the options bring replaces what the URL names.
+ * Returns the backends of a store URL; what the options bring replaces what the URL names.
  *
- * @throws {ClorthoError} `CLORTHO_INVALID` if the URL is malformed; `CLORTHO_NOT_FOUND` if a directory is missing
- *   and `create` is false.
+ * @throws {ClorthoError} `CLORTHO_NOT_FOUND` if a directory is missing and `create` is false.
  */
 export async function openBackends(
-  url: string,
+  location: StoreLocation,
   options: OpenOptions,
   clock: Clock,
   random: Random,
   create: boolean,
 ): Promise<Backends> {
-  const location = parseStoreUrl(url);
   const { objects, registers } = options;
   if (objects !== undefined && registers !== undefined)
     return { objects, registers, close: async () => undefined };

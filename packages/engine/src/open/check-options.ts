@@ -30,12 +30,7 @@ export function checkOptions({ tuning, ...options }: OpenOptions): void {
     if (own !== undefined) checkNames(own, name);
   }
   if (options.aws?.hedge !== undefined) checkHedge(options.aws.hedge);
-  const { bytesMax = 0 } = options.diskCache ?? {};
-  if (!Number.isSafeInteger(bytesMax) || bytesMax < 0)
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `a budget is an integer from zero: diskCache.bytesMax=${bytesMax}`,
-    );
+  if (options.diskCache !== undefined) checkDiskCache(options.diskCache);
   for (const family of Object.values(options.families ?? {})) checkFamilyOptions(family);
   for (const name of ['create', 'compaction', 'readOnly'] as const) {
     const [value, choices] = [options[name], CHOICES[name] as readonly unknown[]];
@@ -49,6 +44,10 @@ export function checkOptions({ tuning, ...options }: OpenOptions): void {
     const value = options[name];
     if (value !== undefined) check(name, value, false);
   }
+  for (const name of ['cacheBytes', 'tableBytes'] as const) {
+    if ((options[name] ?? 0) <= Number.MAX_SAFE_INTEGER) continue;
+    throw new ClorthoError('CLORTHO_INVALID', `a cache has a limit: ${name}=${options[name]}`);
+  }
 }
 
 /** Throws `CLORTHO_INVALID` if an option of a family is not known: what a family is created with, it keeps. */
@@ -58,6 +57,19 @@ export function checkFamilyOptions(options: FamilyOptions): void {
     const own = options[name];
     if (own !== undefined) checkNames(own, name);
   }
+}
+
+function checkDiskCache({ directory, bytesMax = 0 }: NonNullable<OpenOptions['diskCache']>): void {
+  if (typeof directory !== 'string' || directory === '')
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `a directory is a path: diskCache.directory=${String(directory)}`,
+    );
+  if (!Number.isSafeInteger(bytesMax) || bytesMax < 0)
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `a budget is an integer from zero: diskCache.bytesMax=${bytesMax}`,
+    );
 }
 
 function checkHedge(hedge: HedgeOptions): void {

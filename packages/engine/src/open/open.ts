@@ -24,7 +24,8 @@ import { type Backends, openBackends } from './backends.ts';
 import { checkOptions } from './check-options.ts';
 import { checkNewStore, createStore, splitKeys } from './create-store.ts';
 import { openCacheOf } from './open-disk-cache.ts';
-import { ownedOptions } from './owned-options.ts';
+import { ownedLocation, ownedOptions } from './owned-options.ts';
+import { parseStoreUrl, type StoreLocation } from './url.ts';
 
 /**
  * Opens the store at a URL, creating it if it is missing and `create` allows.
@@ -40,7 +41,7 @@ export async function open(url: string | URL, given: OpenOptions = {}): Promise<
   checkOptions(given);
   const options: OpenOptions = { ...ownedOptions(given), onEvent: given.onEvent && safely(given.onEvent) };
   throwIfAborted(options.signal);
-  const opened = openChecked(String(url), options);
+  const opened = openChecked(ownedLocation(parseStoreUrl(String(url))), options);
   try {
     return await abortable(opened, options.signal);
   } catch (error) {
@@ -50,21 +51,21 @@ export async function open(url: string | URL, given: OpenOptions = {}): Promise<
   }
 }
 
-async function openChecked(url: string, options: OpenOptions): Promise<Store> {
+async function openChecked(location: StoreLocation, options: OpenOptions): Promise<Store> {
   const obstacle = await checkNewStore(options);
   const isWanted = options.create !== 'never' && options.readOnly !== true;
   try {
-    return await openAt(url, options, isWanted && obstacle === undefined);
+    return await openAt(location, options, isWanted && obstacle === undefined);
   } catch (error) {
     if (isWanted && obstacle !== undefined && isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw obstacle;
     throw error;
   }
 }
 
-async function openAt(url: string, options: OpenOptions, mayCreate: boolean): Promise<Store> {
+async function openAt(location: StoreLocation, options: OpenOptions, mayCreate: boolean): Promise<Store> {
   const clock = options.clock ?? systemClock;
   const random = options.random ?? systemRandom;
-  const backends = await openBackends(url, options, clock, random, mayCreate);
+  const backends = await openBackends(location, options, clock, random, mayCreate);
   const before = { objects: { ...backends.objects.counters }, registers: { ...backends.registers.counters } };
   const metrics = new Metrics(backends.objects.name, clock);
   const observed: Backends = {

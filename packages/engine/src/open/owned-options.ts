@@ -1,16 +1,22 @@
-/** Options as they were when a call was made: what a store or family is created with is read later, and kept for good. */
-import { copyBytes } from '@clortho/base';
+/** Options as they were when a call was made: what a store or family is created with is read later, and kept for good. So is the working directory. */
+import { resolve } from 'node:path';
+import { copyBytes, isBytes } from '@clortho/base';
 import type { FamilyOptions, OpenOptions } from '../options.ts';
+import type { StoreLocation } from './url.ts';
+
+/** Returns a location that means the same wherever the process goes. */
+export function ownedLocation(location: StoreLocation): StoreLocation {
+  return location.kind === 'file' ? { ...location, directory: resolve(location.directory) } : location;
+}
 
 /** Returns a copy of options whose names were checked. Functions and backends are shared. */
 export function ownedOptions(options: OpenOptions): OpenOptions {
-  const { shards, families } = options;
+  const { shards, families, diskCache } = options;
   const owned = Object.entries(families ?? {}).map(([name, family]) => [name, ownedFamilyOptions(family)]);
   return {
     ...options,
-    shards: Array.isArray(shards)
-      ? shards.map((key) => (key instanceof Uint8Array ? copyBytes(key) : key))
-      : shards,
+    shards: Array.isArray(shards) ? shards.map((key) => (isBytes(key) ? copyBytes(key) : key)) : shards,
+    diskCache: diskCache && { ...diskCache, directory: resolve(diskCache.directory) },
     families: families && Object.fromEntries(owned),
   };
 }

@@ -5,7 +5,7 @@
  * - A time above what is settled on a shard is closed there first, so that the answer never changes. No read closes
  *   a time that has not come.
  */
-import { type Clock, ClorthoError } from '@clortho/base';
+import { type Clock, ClorthoError, isDate } from '@clortho/base';
 import { horizonOf, type ShardState, settledTimestamp } from '@clortho/manifest';
 import type { Timestamp } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
@@ -37,7 +37,7 @@ export function checkedAsOf(asOf: Timestamp, view: StoreView, time: TimeMode, cl
   const newest = newestReadable(view, time, clock);
   if (timestamp <= newest) return timestamp;
   // The current millisecond is meant by `new Date()` although it has not ended: all of it, or the next read as of then would see more.
-  if (asOf instanceof Date && time === 'clock' && timestamp - 999 <= newest) return timestamp;
+  if (isDate(asOf) && time === 'clock' && timestamp - 999 <= newest) return timestamp;
   const limit = time === 'clock' ? 'now' : 'the last commit';
   throw new ClorthoError(
     'CLORTHO_INVALID',

@@ -2,7 +2,7 @@
  * One pass over the rows of a sound file: what the manifest hides of them, whether they lie as their tier promises, and
  * whether they were summed up rightly.
  */
-import { compareBytes, copyBytes, equalBytes, type Steps } from '@clortho/base';
+import { compareBytes, copyBytes, equalBytes, isBytes, type Steps } from '@clortho/base';
 import type { Collector, CollectorDefinition, RowKind, RowPosition, Sst } from '@clortho/sst';
 import { NEVER, PUT, ROW } from '@clortho/sst';
 
@@ -105,7 +105,7 @@ class CollectorCheck {
 
   /** A file may lack a statistic: one that was not there when it was written, or had nothing to say. */
   #compare(counted: Uint8Array, stored: unknown): void {
-    if (stored instanceof Uint8Array && !equalBytes(counted, stored)) this.isRight = false;
+    if (isBytes(stored) && !equalBytes(counted, stored)) this.isRight = false;
   }
 }
 

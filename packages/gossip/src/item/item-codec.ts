@@ -5,6 +5,7 @@
  * - Whatever the bytes, decoding does not throw: what is not an item is `undefined`.
  * - Decoded strings and numbers are within the limits below; a decoded value is one well-formed MessagePack value.
  */
+import { isBytes } from '@clortho/base';
 import { Packr } from 'msgpackr';
 import { memberId } from '../member/member-id.ts';
 import type { Status } from '../member/status.ts';
@@ -87,8 +88,7 @@ function decodeDelta([, id, gen, from, to, gc, flat]: unknown[]): DeltaItem | un
 function decodeEntry(version: unknown, value: unknown): Entry | undefined {
   if (!isCount(version, VERSION_MAX) || version === 0) return undefined;
   if (value === null) return { version, value: undefined };
-  if (!(value instanceof Uint8Array) || value.length > VALUE_BYTES_MAX || !isMessagePack(value))
-    return undefined;
+  if (!isBytes(value) || value.length > VALUE_BYTES_MAX || !isMessagePack(value)) return undefined;
   return { version, value: new Uint8Array(value) };
 }
 

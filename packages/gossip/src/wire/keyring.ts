@@ -11,7 +11,7 @@
  * - Keys are never sent.
  */
 import { createHash, hkdfSync } from 'node:crypto';
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isBytes } from '@clortho/base';
 
 /** The bytes of a key: AES-256. */
 const KEY_BYTES = 32;
@@ -59,8 +59,7 @@ export class Keyring {
    */
   install(key: Uint8Array): number {
     // Of a string, the ring would keep no bytes at all.
-    if (!(key instanceof Uint8Array))
-      throw new ClorthoError('CLORTHO_INVALID', `a key is a Uint8Array: key=${typeof key}`);
+    if (!isBytes(key)) throw new ClorthoError('CLORTHO_INVALID', `a key is a Uint8Array: key=${typeof key}`);
     if (key.length !== KEY_BYTES)
       throw new ClorthoError('CLORTHO_INVALID', `a key has ${KEY_BYTES} bytes: bytes=${key.length}`);
     const id = keyId(key);

@@ -11,6 +11,7 @@
  * - Whatever the bytes, decoding does not throw: what is not a message is `undefined`, an unknown kind too.
  * - Items that are not understood are left out; the rest of the message counts.
  */
+import { isBytes } from '@clortho/base';
 import { Packr } from 'msgpackr';
 import type { Item } from '../item/item.ts';
 import { decodeItem } from '../item/item-codec.ts';
@@ -198,7 +199,7 @@ function messageOf(fields: readonly unknown[], items: readonly Item[]): Message 
 }
 
 function bytesOf(value: unknown): Uint8Array | undefined {
-  if (!(value instanceof Uint8Array)) return undefined;
+  if (!isBytes(value)) return undefined;
   return value.length === 0 ? NO_BYTES : new Uint8Array(value);
 }
 

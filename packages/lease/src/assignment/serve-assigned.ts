@@ -13,7 +13,7 @@
  *   taken; what a claim on its way still brings is given back unserved.
  * - A resource that is out of reach is not in the way of those behind it in the plan.
  */
-import { isClorthoError, withEither } from '@clortho/base';
+import { isClorthoError, isError, withEither } from '@clortho/base';
 import type { Lease } from '../lease/lease.ts';
 import { decodeLease } from '../lease/lease-record.ts';
 import { checkedGroup, planPrefix, RESOURCE_PREFIX, resourceKey } from '../record/keys.ts';
@@ -251,7 +251,7 @@ class Reconciler {
 
 /** Tells whether an error only says that a signal aborted. */
 function isAbort(error: unknown): boolean {
-  return isClorthoError(error, 'CLORTHO_ABORTED') || (error instanceof Error && error.name === 'AbortError');
+  return isClorthoError(error, 'CLORTHO_ABORTED') || (isError(error) && error.name === 'AbortError');
 }
 
 /** Resolves when one of two signals aborts. */

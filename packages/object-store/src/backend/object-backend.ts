@@ -4,7 +4,7 @@
  * Invariants:
  * - A backend sees only valid keys, prefixes and ranges, and no call after `close`.
  */
-import { ClorthoError, throwIfAborted } from '@clortho/base';
+import { ClorthoError, isBytes, throwIfAborted } from '@clortho/base';
 import { checkKey, checkPrefix } from '../key.ts';
 import type { ObjectCounters, ObjectEntry, ObjectStore } from '../object-store.ts';
 
@@ -48,7 +48,7 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
     async put(key, bytes, options) {
       enter(options?.signal);
       checkKey(key);
-      if (!(bytes instanceof Uint8Array)) {
+      if (!isBytes(bytes)) {
         throw new ClorthoError('CLORTHO_INVALID', `a blob is a Uint8Array: key=${key} got=${typeof bytes}`);
       }
       await backend.put(key, bytes, options?.ifAbsent === true, options?.signal);

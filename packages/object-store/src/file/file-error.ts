@@ -1,9 +1,9 @@
 /** Errors of the file system as Clortho errors. */
-import { ClorthoError, isClorthoError } from '@clortho/base';
+import { ClorthoError, isClorthoError, isError } from '@clortho/base';
 
 /** Tells whether `error` is the system error `code`, such as `ENOENT`. */
 export function isSystemError(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.includes(error.code as string);
+  return isError(error) && 'code' in error && codes.includes(error.code as string);
 }
 
 /**

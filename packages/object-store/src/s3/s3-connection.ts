@@ -13,6 +13,7 @@ import type * as Sdk from '@aws-sdk/client-s3';
 import {
   abortedError,
   type Clock,
+  isError,
   limiter,
   type RetryVerdict,
   renewable,
@@ -108,7 +109,7 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
         return await retry(policy, { clock: waits, random, signal }, repeats, () => places.run(send, signal));
       } catch (error) {
         throwIfAborted(signal);
-        if (error instanceof Error && error.name === 'AbortError') throw abortedError(signal);
+        if (isError(error) && error.name === 'AbortError') throw abortedError(signal);
         throw s3Error(error, place);
       }
     },
@@ -168,7 +169,7 @@ async function lookUp(credentials: () => Promise<S3Credentials>): Promise<SdkCre
   try {
     return withoutUndefined(await credentials());
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
+    const reason = isError(cause) ? cause.message : String(cause);
     throw Object.assign(new Error(reason, { cause }), { name: 'CredentialsProviderError' });
   }
 }

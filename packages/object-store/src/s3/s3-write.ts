@@ -12,7 +12,7 @@
  * - `CLORTHO_CONFLICT` means that the object in place was written by someone else.
  * - `CLORTHO_UNAVAILABLE` means that a conditional write did not land, and never will.
  */
-import { ClorthoError, isClorthoError, type Random } from '@clortho/base';
+import { ClorthoError, isClorthoError, isError, type Random } from '@clortho/base';
 import { presentError } from '../backend/object-backend.ts';
 import type { ObjectCounters } from '../object-store.ts';
 import type { S3Attempt, S3Connection } from './s3-connection.ts';
@@ -114,5 +114,5 @@ export async function putWhole(
 
 /** A completed upload is gone: completing it again cannot tell by whom. */
 function isUploadGone(error: unknown): boolean {
-  return error instanceof Error && (error.cause as Error | undefined)?.name === 'NoSuchUpload';
+  return isError(error) && (error.cause as Error | undefined)?.name === 'NoSuchUpload';
 }

@@ -7,8 +7,10 @@
  * Invariants:
  * - A socket that falls silent ends its request, with a body or without.
  */
+
 import { Readable } from 'node:stream';
 import type { S3Client } from '@aws-sdk/client-s3';
+import { isBytes } from '@clortho/base';
 
 /** What sends the requests of a client. */
 type RequestHandler = Pick<S3Client['config']['requestHandler'], 'handle'>;
@@ -24,7 +26,7 @@ export function allowSlowUploads(handler: RequestHandler, requestTimeoutMs: numb
   const handle = handler.handle.bind(handler);
   handler.handle = (request, options) => {
     const body: unknown = request.body;
-    if (!(body instanceof Uint8Array) || body.length <= PIECE_BYTES) return handle(request, options);
+    if (!isBytes(body) || body.length <= PIECE_BYTES) return handle(request, options);
     const requestTimeout = requestTimeoutMs + body.length / BYTES_PER_MS_MIN;
     return handle({ ...request, body: Readable.from(piecesOf(body)) }, { ...options, requestTimeout });
   };

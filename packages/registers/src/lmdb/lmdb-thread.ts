@@ -12,7 +12,7 @@
  * - A thread that died is replaced by the next call; calls it had say so. After the end none is started.
  * - Once another file is at the path, or none, every call fails.
  */
-import { type Clock, ClorthoError, equalBytes, isClorthoError } from '@clortho/base';
+import { type Clock, ClorthoError, equalBytes, isBytes, isClorthoError } from '@clortho/base';
 import { decodeEnvelope } from '../envelope.ts';
 import type { Register, RegisterChange, SwapResult } from '../register-store.ts';
 import { databaseKey, MARKER, MARKER_KEY } from './database-keys.ts';
@@ -140,5 +140,5 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
 
 async function holdsRegisters(file: RegisterFile): Promise<boolean> {
   const [marker] = (await file.read([MARKER_KEY])) ?? [];
-  return marker instanceof Uint8Array && equalBytes(marker, MARKER);
+  return isBytes(marker) && equalBytes(marker, MARKER);
 }

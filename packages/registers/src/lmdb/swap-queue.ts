@@ -9,7 +9,14 @@
  * - At most one group is with the thread, and what waits is bounded in number and bytes.
  * - A swap that ends as `CLORTHO_UNAVAILABLE` or `CLORTHO_ABORTED` is not applied, not even later.
  */
-import { abortedError, addAbortListener, type Clock, ClorthoError, removeAbortListener } from '@clortho/base';
+import {
+  abortedError,
+  addAbortListener,
+  type Clock,
+  ClorthoError,
+  isError,
+  removeAbortListener,
+} from '@clortho/base';
 import type { RegisterChange, SwapResult } from '../register-store.ts';
 import type { Deadlines } from './deadlines.ts';
 import { decodeFailure, GROUP_WAITING, GROUP_WITHDRAWN, moveGroup, type SwapOutcome } from './messages.ts';
@@ -135,7 +142,7 @@ export function swapQueue(
             bytesQueued -= bytes;
             clearDeadline();
             removeAbortListener(signal, onAbort);
-            if (outcome instanceof Error) reject(outcome);
+            if (isError(outcome)) reject(outcome);
             else if ('failure' in outcome) reject(decodeFailure(outcome.failure));
             else resolve(outcome.result);
           },

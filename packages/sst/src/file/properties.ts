@@ -5,6 +5,7 @@
  * - Unknown fields are ignored, known ones are checked for their type: a newer writer may add fields.
  * - Bytes are walked by {@link isPlainMsgpack} before they are decoded.
  */
+import { isBytes } from '@clortho/base';
 import { Packr } from 'msgpackr';
 import { COLLECTORS_MAX } from '../limits.ts';
 import { corruptSection, type Section } from '../section.ts';
@@ -62,7 +63,7 @@ export function decodeProperties(section: Section): Properties {
   };
   const bytes = (name: string): Uint8Array => {
     const value = record[name];
-    if (!(value instanceof Uint8Array)) throw corruptSection(section, `property is not bytes: name=${name}`);
+    if (!isBytes(value)) throw corruptSection(section, `property is not bytes: name=${name}`);
     return Uint8Array.from(value);
   };
   return {
@@ -87,7 +88,7 @@ function decodeCollectors(section: Section, list: unknown): CollectedStatistics[
     throw corruptSection(section, 'bad list of collectors');
   return list.map((entry: unknown) => {
     const [name, version, bytes] = Array.isArray(entry) ? (entry as unknown[]) : [];
-    if (typeof name !== 'string' || typeof version !== 'number' || !(bytes instanceof Uint8Array)) {
+    if (typeof name !== 'string' || typeof version !== 'number' || !isBytes(bytes)) {
       throw corruptSection(section, 'bad collector');
     }
     return { name, version, bytes: Uint8Array.from(bytes) };

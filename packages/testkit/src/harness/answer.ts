@@ -5,7 +5,7 @@
  * - Equal answers have equal texts, different ones different texts; bytes are shown in hex, long ones whole.
  * - A refusal is its error code, so wording may differ and meaning may not.
  */
-import { isClorthoError } from '@clortho/base';
+import { isBytes, isClorthoError } from '@clortho/base';
 
 /** An answer, and the error behind a refusal. */
 export interface Answer {
@@ -24,7 +24,7 @@ export async function answerOf(ask: () => unknown): Promise<Answer> {
 
 /** Returns a text for numbers, strings, bytes, and arrays and records of them. */
 export function textOf(value: unknown): string {
-  if (value instanceof Uint8Array) return `<${Buffer.from(value).toString('hex')}>`;
+  if (isBytes(value)) return `<${Buffer.from(value).toString('hex')}>`;
   if (Array.isArray(value)) return `[${value.map(textOf).join(', ')}]`;
   if (typeof value === 'object' && value !== null) {
     const fields = Object.entries(value).filter(([, field]) => field !== undefined);
