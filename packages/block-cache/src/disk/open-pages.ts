@@ -125,7 +125,7 @@ function noAccess(failures: number): CachePages['access'] {
 }
 
 /** The file may be opened again when the process has another working directory. */
-function wholePath(directory: string): string {
+function wholePath(directory: unknown): string {
   if (typeof directory === 'string' && directory !== '') return resolve(directory);
   throw new ClorthoError('CLORTHO_INVALID', `a directory is a path: directory=${String(directory)}`);
 }

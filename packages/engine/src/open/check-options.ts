@@ -61,10 +61,7 @@ export function checkFamilyOptions(options: FamilyOptions): void {
 
 function checkDiskCache({ directory, bytesMax = 0 }: NonNullable<OpenOptions['diskCache']>): void {
   if (typeof directory !== 'string' || directory === '')
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `a directory is a path: diskCache.directory=${String(directory)}`,
-    );
+    throw new ClorthoError('CLORTHO_INVALID', `a directory is a path: diskCache.directory=${directory}`);
   if (!Number.isSafeInteger(bytesMax) || bytesMax < 0)
     throw new ClorthoError(
       'CLORTHO_INVALID',
