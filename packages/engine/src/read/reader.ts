@@ -402,15 +402,21 @@ export class Reader {
     return found === NOT_RESIDENT ? this.#load(key, family, options) : found;
   }
 
+  /** Waits only where it has to: a row from a local disk costs little more than its promises. */
   async #load(key: Uint8Array, family: Family, options: ReadOptions): Promise<OwnBytes | undefined> {
-    const first = await this.#viewFor(options);
+    const { asOf, signal } = options;
+    let view = this.#viewNow(options) ?? (await this.#viewFor(options));
     const now = this.#nowOf(family);
-    return this.#restarting(first, options.signal, async (view) => {
-      const asOf = await this.#settle(view, options, [key]);
-      const state = stateOf(asOf.view, key);
-      const target = this.#target(state, family, timeOf(state, family, asOf.timestamp, now));
-      return this.#lookup(target, key, this.#valueOf, options.signal);
-    });
+    for (let restarts = 0; ; restarts += 1) {
+      try {
+        const settled = asOf === undefined ? undefined : await this.#settle(view, options, [key]);
+        const state = stateOf(settled?.view ?? view, key);
+        const target = this.#target(state, family, timeOf(state, family, settled?.timestamp, now));
+        return await this.#lookup(target, key, this.#valueOf, signal);
+      } catch (error) {
+        view = await this.#viewAfter(error, view, restarts, signal);
+      }
+    }
   }
 
   async #loadMany(
@@ -474,10 +480,10 @@ export class Reader {
   }
 
   /** Returns the view and time of a read of several keys or of an interval, if that takes no request. */
-  #startNow({ asOf, atLeast }: ReadOptions, read: KeysRead): ScanStart | undefined {
-    const { source, turns } = this.#context;
-    if (atLeast !== undefined || turns.refreshed !== undefined) return undefined;
-    const view = source.view();
+  #startNow(options: ReadOptions, read: KeysRead): ScanStart | undefined {
+    const view = this.#viewNow(options);
+    if (view === undefined) return undefined;
+    const { asOf } = options;
     if (asOf === undefined) return { view, timestamp: undefined };
     const timestamp = this.#timestampNow(asOf, view);
     return timestamp !== undefined && isSettledIn(view, timestamp, read) ? { view, timestamp } : undefined;
@@ -488,6 +494,12 @@ export class Reader {
     const { time, clock, turns } = this.#context;
     if (turns.refreshed !== undefined || (time === 'external' && isBeyond(view, asOf))) return undefined;
     return checkedAsOf(asOf, view, time, clock);
+  }
+
+  /** Returns the view that a read takes, unless it has to wait for one. */
+  #viewNow({ atLeast }: ReadOptions): StoreView | undefined {
+    const { source, turns } = this.#context;
+    return atLeast === undefined && turns.refreshed === undefined ? source.view() : undefined;
   }
 
   async #viewFor(options: Pick<ReadOptions, 'atLeast' | 'signal'>): Promise<StoreView> {
