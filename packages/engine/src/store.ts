@@ -190,7 +190,10 @@ export class Store {
       family: (name) => catalog.byName(name),
       source: {
         view: () => keeper.view,
-        atLeast: ({ atLeast }) => keeper.atLeast(atLeast),
+        atLeast: ({ atLeast, family }) =>
+          atLeast === undefined || catalog.has(family)
+            ? keeper.atLeast(atLeast)
+            : this.#refreshFamilies().then(() => keeper.atLeast(atLeast)),
         close: (timestamp, read) => this.#settle(timestamp, read),
         replace: async (lost) => {
           const view = await keeper.refresh();
@@ -633,6 +636,11 @@ export class Store {
       );
     }
     return changeShards(manifest, keeper, (state) => (isOpenOn(state) ? { floor: timestamp } : undefined));
+  }
+
+  /** Takes in families that others have created, now. */
+  #refreshFamilies(): Promise<void> {
+    return this.#untilClosed(undefined, (signal) => abortable(this.#parts.catalog.refresh(), signal));
   }
 
   /** Takes in families that others have created, once there is something in them. */

@@ -7,6 +7,8 @@ import {
   type MergeOperator,
   type OpenOptions,
   open,
+  type ReadOptions,
+  type Store,
 } from '../src/index.ts';
 import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
 import { contentsOf, hookedRegisters, newBackends, newGate } from './support/backends.ts';
@@ -76,6 +78,45 @@ describe('families', () => {
     const [names] = (await left.stats()).shards.map(({ families }) => families.map(({ family }) => family));
     expect(names).toEqual(['default', 'hits']);
     await Promise.all([left.close(), right.close()]);
+  });
+
+  const freshReads: Record<string, (store: Store, options: ReadOptions) => Promise<unknown>> = {
+    get: async (store, options) => text(await store.get('k', options)),
+    getMany: async (store, options) => text((await store.getMany(['k'], options))[0]),
+    scan: async (store, options) => text((await store.scan(options).next()).value?.value),
+    history: async (store, options) => text((await store.history('k', options).next()).value?.value),
+  };
+
+  it.each(Object.entries(freshReads))('of another handle are there for %s with atLeast', async (_, read) => {
+    const backends = newBackends();
+    const writer = await open('memory:', { ...quiet, ...backends });
+    const reader = await open('memory:', { ...quiet, ...backends, readOnly: true });
+    const { token } = await (await writer.createFamily('first')).put('k', '1');
+    expect(await read(reader, { family: 'first', atLeast: token })).toBe('1');
+    await writer.createFamily('empty');
+    expect(await read(reader, { family: 'empty', atLeast: 'latest' })).toBeUndefined();
+    expect(await codeOf(() => read(reader, { family: 'nowhere', atLeast: token }))).toBe('CLORTHO_INVALID');
+    await Promise.all([writer.close(), reader.close()]);
+  });
+
+  it('that are looked for keep no read from ending', async () => {
+    const backends = newBackends();
+    const gate = newGate();
+    let isHeld = false;
+    const registers = hookedRegisters(backends.registers, () => (isHeld ? gate.wait() : undefined));
+    const store = await open('memory:', { ...quiet, ...backends, registers });
+    isHeld = true;
+    const stop = new AbortController();
+    const options = { family: 'nowhere', atLeast: 'latest' } as const;
+    const aborted = codeOf(() => store.get('k', { ...options, signal: stop.signal }));
+    const closed = codeOf(() => store.get('k', options));
+    await gate.reached;
+    stop.abort();
+    expect(await aborted).toBe('CLORTHO_ABORTED');
+    const closing = store.close();
+    expect(await closed).toBe('CLORTHO_CLOSED');
+    gate.open();
+    await closing;
   });
 
   it('stay one when they are bound anew between batches that share a commit', async () => {

@@ -55,6 +55,11 @@ export class Catalog {
     return [...this.#byNumber.values()].sort((left, right) => left.record.number - right.record.number);
   }
 
+  /** Tells whether {@link Catalog.byName} finds a family. */
+  has(name: string | undefined): boolean {
+    return this.#byName.has(name ?? DEFAULT_FAMILY);
+  }
+
   /**
    * Returns the family of a name; `default` by default.
    *
@@ -145,7 +150,9 @@ export class Catalog {
   async #takeIn(record: StoreRecord): Promise<void> {
     for (const family of record.families) {
       if (this.#byNumber.has(family.number)) continue;
-      this.#add(await bindFamily(family, this.#options[family.name]));
+      const bound = await bindFamily(family, this.#options[family.name]);
+      // Whoever took it in meanwhile may have brought more for it.
+      if (!this.#byNumber.has(family.number)) this.#add(bound);
     }
   }
 

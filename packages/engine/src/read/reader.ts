@@ -64,8 +64,8 @@ import { valueOf, valueOfWords } from './value-of.ts';
 export interface ViewSource {
   /** Returns the view that a call reads which asks for nothing else. */
   view(): StoreView;
-  /** Returns a view in which `atLeast` holds. */
-  atLeast(options: Pick<ReadOptions, 'atLeast'>): Promise<StoreView>;
+  /** Returns a view in which `atLeast` holds; by then `family` is known, if it existed. */
+  atLeast(options: Pick<ReadOptions, 'atLeast' | 'family'>): Promise<StoreView>;
   /** Returns a view in which `timestamp` is settled on every shard that is read. */
   close(timestamp: number, read: KeysRead): Promise<StoreView>;
   /** Returns a newer view after `lost` vanished, or throws it. */
@@ -136,11 +136,10 @@ export class Reader {
   };
 
   readonly #beginScan: BeginScan = (options) => {
-    const family = this.#context.family(options.family);
     const interval = keyIntervalOf(options);
     const start = this.#startNow(options, interval);
-    if (start === undefined) return this.#beginScanLater(options, family, interval);
-    return new RangeScan(this.#context, family, start, interval, options);
+    if (start === undefined) return this.#beginScanLater(options, interval);
+    return new RangeScan(this.#context, this.#context.family(options.family), start, interval, options);
   };
 
   /** Creates a reader. */
@@ -157,11 +156,10 @@ export class Reader {
     if (options !== NO_OPTIONS) checkReadNames(options);
     throwIfAborted(options.signal);
     const bytes = keyBytes(key);
-    const family = this.#context.family(options.family);
     const turn = this.#context.turns.wait(1);
-    if (turn !== undefined) return this.#getAfter(turn, copyBytes(bytes), family, ownedRead(options));
-    const found = this.#find(bytes, family, options);
-    return found === NOT_RESIDENT ? this.#load(copyBytes(bytes), family, ownedRead(options)) : found;
+    if (turn !== undefined) return this.#getAfter(turn, copyBytes(bytes), ownedRead(options));
+    const found = this.#find(bytes, options.family, options);
+    return found === NOT_RESIDENT ? this.#load(copyBytes(bytes), ownedRead(options)) : found;
   }
 
   /** Returns the timestamp of the visible version of a key in the newest state of `view`, or of a newer view. */
@@ -232,7 +230,7 @@ export class Reader {
   /** Returns the newest value if memory can answer, else NOT_RESIDENT. */
   peek(key: Bytes, familyName: string | undefined): Peeked {
     if (this.#context.turns.refreshed !== undefined) return NOT_RESIDENT;
-    return this.#find(keyBytes(key), this.#context.family(familyName), NO_OPTIONS);
+    return this.#find(keyBytes(key), familyName, NO_OPTIONS);
   }
 
   /**
@@ -245,24 +243,24 @@ export class Reader {
   ): (OwnBytes | undefined)[] | Promise<(OwnBytes | undefined)[]> {
     if (options !== NO_OPTIONS) checkReadNames(options);
     throwIfAborted(options.signal);
-    const family = this.#context.family(options.family);
     checkKeys(keys);
     const { turns, clock } = this.#context;
     const turn = turns.wait(keys.length);
     if (turn !== undefined || keys.length > KEYS_AT_ONCE_MAX)
-      return this.#loadMany(new KeyList(keys), family, ownedRead(options), turn);
+      return this.#loadMany(new KeyList(keys), ownedRead(options), turn);
     const all = new Array<Uint8Array>(keys.length);
     // Not `map`, which passes over holes.
     for (let at = 0; at < keys.length; at += 1) all[at] = keyBytes(keys[at] as Bytes);
     const start = this.#startNow(options, all);
-    if (start === undefined) return this.#loadMany(new KeyList(all), family, ownedRead(options));
+    if (start === undefined) return this.#loadMany(new KeyList(all), ownedRead(options));
+    const family = this.#context.family(options.family);
     const values = new Array<OwnBytes | undefined>(all.length);
     const now = this.#nowOf(family);
     const pace = new Pace(clock, KEYS_PER_LOOK);
     for (const [index, key] of all.entries()) {
       const found = this.#peekAt(stateOf(start.view, key), family, key, start.timestamp, now);
       if (found === NOT_RESIDENT || pace.isDue(stepsOf(found)))
-        return this.#loadMany(new KeyList(all), family, ownedRead(options), turns.goOn(all.length));
+        return this.#loadMany(new KeyList(all), ownedRead(options), turns.goOn(all.length));
       values[index] = found;
     }
     return values;
@@ -277,10 +275,10 @@ export class Reader {
   async *history(given: Bytes, options: HistoryOptions, check: ReadCheck): AsyncGenerator<HistoryEntry> {
     check(options.signal);
     const key = keyBytes(given);
-    const family = this.#context.family(options.family);
     const turn = this.#context.turns.wait(1);
     if (turn !== undefined) await abortable(turn, options.signal);
     let view = await this.#viewFor(options);
+    const family = this.#context.family(options.family);
     let below = NEVER;
     for (let restarts = 0; ; restarts += 1) {
       const state = stateOf(view, key);
@@ -323,8 +321,9 @@ export class Reader {
   }
 
   /** Returns what `get` would if memory can answer, else NOT_RESIDENT. */
-  #find(key: Uint8Array, family: Family, { asOf, atLeast }: ReadOptions): Peeked {
+  #find(key: Uint8Array, familyName: string | undefined, { asOf, atLeast }: ReadOptions): Peeked {
     if (atLeast !== undefined) return NOT_RESIDENT;
+    const family = this.#context.family(familyName);
     const view = this.#context.source.view();
     const state = stateOf(view, key);
     const now = this.#nowOf(family);
@@ -386,26 +385,24 @@ export class Reader {
     }
   }
 
-  async #beginScanLater(options: ScanOptions, family: Family, interval: KeyInterval): Promise<RangeScan> {
-    const start = await this.#settle(await this.#viewFor(options), options, interval);
+  async #beginScanLater(options: ScanOptions, interval: KeyInterval): Promise<RangeScan> {
+    const view = await this.#viewFor(options);
+    const family = this.#context.family(options.family);
+    const start = await this.#settle(view, options, interval);
     return new RangeScan(this.#context, family, start, interval, options);
   }
 
-  async #getAfter(
-    turn: Promise<void>,
-    key: Uint8Array,
-    family: Family,
-    options: ReadOptions,
-  ): Promise<OwnBytes | undefined> {
+  async #getAfter(turn: Promise<void>, key: Uint8Array, options: ReadOptions): Promise<OwnBytes | undefined> {
     await abortable(turn, options.signal);
-    const found = this.#find(key, family, options);
-    return found === NOT_RESIDENT ? this.#load(key, family, options) : found;
+    const found = this.#find(key, options.family, options);
+    return found === NOT_RESIDENT ? this.#load(key, options) : found;
   }
 
   /** Waits only where it has to: a row from a local disk costs little more than its promises. */
-  async #load(key: Uint8Array, family: Family, options: ReadOptions): Promise<OwnBytes | undefined> {
+  async #load(key: Uint8Array, options: ReadOptions): Promise<OwnBytes | undefined> {
     const { asOf, signal } = options;
     let view = this.#viewNow(options) ?? (await this.#viewFor(options));
+    const family = this.#context.family(options.family);
     const now = this.#nowOf(family);
     for (let restarts = 0; ; restarts += 1) {
       try {
@@ -421,13 +418,13 @@ export class Reader {
 
   async #loadMany(
     keys: KeyList,
-    family: Family,
     options: ReadOptions,
     turn?: Promise<void>,
   ): Promise<(OwnBytes | undefined)[]> {
     if (turn !== undefined) await abortable(turn, options.signal);
     // The newest view: the files of an older one may be gone from memory.
     const first = await this.#viewFor(options);
+    const family = this.#context.family(options.family);
     const now = this.#nowOf(family);
     return this.#restarting(first, options.signal, async (view) => {
       const asOf = await this.#settle(view, options, keys);
@@ -502,7 +499,7 @@ export class Reader {
     return atLeast === undefined && turns.refreshed === undefined ? source.view() : undefined;
   }
 
-  async #viewFor(options: Pick<ReadOptions, 'atLeast' | 'signal'>): Promise<StoreView> {
+  async #viewFor(options: Pick<ReadOptions, 'atLeast' | 'family' | 'signal'>): Promise<StoreView> {
     throwIfAborted(options.signal);
     const { source, turns } = this.#context;
     const { refreshed } = turns;
@@ -568,8 +565,8 @@ function stepsOf(value: OwnBytes | undefined): number {
 /** Returns options for a call that looks at them only later, when their caller may have changed them. */
 function ownedRead(options: ReadOptions): ReadOptions {
   if (options === NO_OPTIONS) return options;
-  const { asOf, atLeast, signal } = options;
-  return { asOf: ownedTime(asOf), atLeast, signal };
+  const { family, asOf, atLeast, signal } = options;
+  return { family, asOf: ownedTime(asOf), atLeast, signal };
 }
 
 /** Tells whether a view still lists a file. */
