@@ -139,6 +139,7 @@ describe('engine', () => {
         await runStoreCommands(run, {
           open: () => openSplittable('memory:', options),
           model: referenceModel({ families: modelFamilies, splits }),
+          overwrite: true,
           time: 'external',
         });
       }),
@@ -167,6 +168,7 @@ describe('engine', () => {
         await runStoreCommands(run, {
           open: () => openSplittable('memory:', options),
           model: referenceModel({ families: modelFamilies, splits, now: () => clock.now() }),
+          overwrite: true,
           time: 'clock',
           advance: (ms) => clock.advance(ms),
         });
@@ -186,6 +188,7 @@ describe('engine', () => {
           await runStoreCommands(run, {
             open: () => openSplittable(`file:${directory}`, options),
             model: referenceModel({ families: modelFamilies, splits }),
+            overwrite: true,
             time: 'external',
           });
         } finally {

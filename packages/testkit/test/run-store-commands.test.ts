@@ -184,6 +184,51 @@ describe('a difference', () => {
   });
 });
 
+describe('a caller that overwrites its bytes', () => {
+  async function* copies<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
+    for await (const item of items) yield structuredClone(item);
+  }
+  const copying = (store: StoreUnderTest): StoreUnderTest => ({
+    ...store,
+    write: (operations, given) => store.write(structuredClone(operations), given),
+    get: async (key, given) => structuredClone(await store.get(key, given)),
+    getMany: async (keys, given) => (await store.getMany(keys, given)).map((value) => value?.slice()),
+    scan: (given) => copies(store.scan(structuredClone(given))),
+    history: (key, given) => copies(store.history(key.slice(), given)),
+  });
+  const check = (shared: Fault, overwrite: boolean) =>
+    fc.check(
+      fc.asyncProperty(storeCommands({ without: ['snapshot', 'split'] }), (commands) => {
+        const open = modelStore({
+          fault: (store, model) => ({ ...copying(store), ...shared(store, model) }),
+        });
+        return runStoreCommands(commands, { open, model: referenceModel(), time: 'external', overwrite });
+      }),
+      { numRuns: 200, endOnFailure: true, seed: 1 },
+    );
+  const sharing: Record<string, Fault> = {
+    'keeps what it was given': (store) => ({ write: (...given) => store.write(...given) }),
+    'gives its own value away': (store) => ({ get: (...given) => store.get(...given) }),
+    'gives its own rows away': (store) => ({ scan: (given) => store.scan(structuredClone(given)) }),
+    'gives its own versions away': (store) => ({
+      history: (key, given) => store.history(key.slice(), given),
+    }),
+    'has one copy for a key that is asked twice': (store) => ({
+      getMany: async (...given) => structuredClone(await store.getMany(...given)),
+    }),
+    'looks at the bounds of a scan late': (store) => ({ scan: (given) => copies(store.scan(given)) }),
+  };
+
+  it('finds nothing wrong with a store that copies', async () => {
+    expect((await check(() => ({}), true)).errorInstance).toBeNull();
+  });
+
+  it.each(Object.entries(sharing))('alone catches a store that %s', async (_, fault) => {
+    expect((await check(fault, false)).failed).toBe(false);
+    expect(String((await check(fault, true)).errorInstance)).toContain('store and model disagree at ');
+  });
+});
+
 /** Stores that are wrong in one way each; every one must be told from the model. */
 const mutants: Record<string, Omit<ModelStoreOptions, 'families' | 'splits'>> = {
   'reads just below the time asked for': {

@@ -17,6 +17,7 @@
 import type { StoreCommand } from '../arbitraries/store-command.ts';
 import type { ReferenceModel } from '../model/reference-model.ts';
 import { answerOf, textOf } from './answer.ts';
+import { overwriting } from './overwriting.ts';
 import { Session } from './session.ts';
 import type { StoreUnderTest } from './store-under-test.ts';
 
@@ -32,6 +33,8 @@ export interface StoreCommandsRun {
   readonly advance?: ((ms: number) => Promise<unknown>) | undefined;
   /** Whether everything is read once more at the end; `true` by default. */
   readonly audit?: boolean | undefined;
+  /** Whether keys and values are overwritten as soon as a call has returned, those given and those returned; `false` by default. */
+  readonly overwrite?: boolean | undefined;
 }
 
 /**
@@ -44,7 +47,9 @@ export async function runStoreCommands(
   commands: readonly StoreCommand[],
   run: StoreCommandsRun,
 ): Promise<void> {
-  const session = new Session(run, await run.open());
+  const open = async (): Promise<StoreUnderTest> =>
+    run.overwrite === true ? overwriting(await run.open()) : run.open();
+  const session = new Session({ ...run, open }, await open());
   try {
     for (const [index, command] of commands.entries()) {
       await session.perform(command, `command ${index}: ${textOf(command)}`);
