@@ -12,6 +12,7 @@ import { memoryRegisterStore } from '@clortho/registers';
 import {
   referenceModel,
   runStoreCommands,
+  type StoreCommand,
   type StoreUnderTest,
   storeCommands,
   virtualClock,
@@ -102,7 +103,8 @@ let moves = 0;
 /** Opens a store that is split by key. */
 async function openSplittable(url: string, options: OpenOptions): Promise<StoreUnderTest> {
   const store = await open(url, options);
-  const split = async (key: Uint8Array): Promise<void> => {
+  const split = async (lent: Uint8Array): Promise<void> => {
+    const key = lent.slice();
     const { shards } = await store.stats();
     const shard = shards.findLast(({ lower }) => compareBytes(lower, key) <= 0);
     if (shard !== undefined && compareBytes(shard.lower, key) < 0) await store.splitShard(shard.shard, key);
@@ -119,6 +121,21 @@ async function openSplittable(url: string, options: OpenOptions): Promise<StoreU
 }
 
 describe('engine', () => {
+  it('is split where the model is, though the key is overwritten at once', async () => {
+    const put = (key: number, stepMicros: number): StoreCommand => ({
+      type: 'write',
+      operations: [{ type: 'put', key: Uint8Array.of(key), value: Uint8Array.of(1) }],
+      stepMicros,
+    });
+    // Only two shards take the same timestamp twice.
+    await runStoreCommands([{ type: 'split', key: Uint8Array.of(1) }, put(1, 1), put(0, 0)], {
+      open: () => openSplittable('memory:', { time: 'external', families }),
+      model: referenceModel({ families: modelFamilies }),
+      overwrite: true,
+      time: 'external',
+    });
+  });
+
   it('answers like the model with external time, in memory', async () => {
     const commands = storeCommands({ families: modelFamilies, commandsMax: 60 });
     await fc.assert(
