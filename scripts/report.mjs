@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 
 /**
- * How many passed and failed, and the failed ones by name, each with the first line of what it said. A report that was
- * never written counts nothing: whoever ran the tests knows by their exit code that they failed.
+ * How many passed and failed, and the failed ones by name, each with the first line of what it said and the seed of a
+ * property. A report that was never written counts nothing: whoever ran the tests knows by their exit code that they failed.
  */
 export function readReport(path) {
   let report;
@@ -24,10 +24,12 @@ function failuresOfFile({ name, status, message, assertionResults }) {
   const file = relative(process.cwd(), name);
   const failed = assertionResults.filter((test) => test.status === 'failed');
   // A file that could not be loaded has no tests.
-  if (failed.length === 0 && status === 'failed') return [`${file}: ${firstLine(message)}`];
-  return failed.map((test) => `${file} > ${test.fullName}: ${firstLine(test.failureMessages[0])}`);
+  if (failed.length === 0 && status === 'failed') return [`${file}: ${gist(message)}`];
+  return failed.map((test) => `${file} > ${test.fullName}: ${gist(test.failureMessages[0])}`);
 }
 
-function firstLine(text = '') {
-  return text.split('\n', 1)[0];
+/** The end of a log may be all that is kept of it, and a property cannot be replayed without its seed and path. */
+function gist(text = '') {
+  const [first, ...others] = text.split('\n');
+  return [first, ...others.filter((line) => line.startsWith('{ seed: '))].join(' ');
 }

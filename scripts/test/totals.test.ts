@@ -47,9 +47,19 @@ test('what failed is named', () => {
     fullName: 'a sum is right',
     failureMessages: ['expected 1 to be 2\n at …'],
   };
+  const refuted = {
+    status: 'failed',
+    fullName: 'sums commute',
+    failureMessages: ['Property failed after 3 tests\n{ seed: -7, path: "2:0" }\nCounterexample: [0,1]'],
+  };
   const passed = { status: 'passed', fullName: 'a difference is right', failureMessages: [] };
   const files = [
-    { name: join(folder, 'sum.test.ts'), status: 'failed', message: '', assertionResults: [failed, passed] },
+    {
+      name: join(folder, 'sum.test.ts'),
+      status: 'failed',
+      message: '',
+      assertionResults: [failed, refuted, passed],
+    },
     {
       name: join(folder, 'torn.test.ts'),
       status: 'failed',
@@ -57,7 +67,7 @@ test('what failed is named', () => {
       assertionResults: [],
     },
   ];
-  const report = { numPassedTests: 1, numFailedTests: 1, testResults: files };
+  const report = { numPassedTests: 1, numFailedTests: 2, testResults: files };
   writeFileSync(join(folder, 'named.json'), JSON.stringify(report));
   writeFileSync(
     join(folder, 'steps.json'),
@@ -67,9 +77,10 @@ test('what failed is named', () => {
   const { stdout } = spawnSync(process.execPath, [SCRIPT, ...parameters], { cwd: folder, encoding: 'utf8' });
   expect(stdout.split('\n')).toEqual([
     'FAILED  unit: sum.test.ts > a sum is right: expected 1 to be 2',
+    'FAILED  unit: sum.test.ts > sums commute: Property failed after 3 tests { seed: -7, path: "2:0" }',
     'FAILED  unit: torn.test.ts: no such module',
     'FAILED  check: the step lint',
-    '8 passed, 2 failed',
+    '8 passed, 3 failed',
     '',
   ]);
 });
