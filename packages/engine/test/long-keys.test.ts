@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type OpenOptions, open } from '../src/index.ts';
+import { type OpenOptions, type Operation, open } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { noise } from './support/noise.ts';
 
@@ -25,6 +25,46 @@ describe('long keys that begin alike', () => {
     for await (const { key } of store.scan({ gte: 'q' })) seen.push(text(key) as string);
     expect(seen).toEqual(['q', 'r', 's']);
     await store.close();
+  });
+
+  it('stay deleted where range deletes alone fill the files of a run', async () => {
+    const keyOf = (number: number): string => `${number % 30 < 25 ? P : ''}${100 + number}`;
+    const keys = Array.from({ length: 60 }, (_, number) => keyOf(number)).sort();
+    const numbers = fc.array(fc.nat(57), { maxLength: 8 });
+    const commit = fc.record({ puts: numbers, deletes: numbers, width: fc.integer({ min: 1, max: 2 }) });
+    await fc.assert(
+      fc.asyncProperty(fc.array(commit, { minLength: 20, maxLength: 24 }), async (commits) => {
+        const tuning = { threads: 0, fileBytes: 1000 };
+        const store = await open('memory:', { ...small, tuning, families: { default: { kind: 'log' } } });
+        const model = new Set<string>();
+        for (const { puts, deletes, width } of commits) {
+          for (const at of deletes) for (const key of keys.slice(at, at + width)) model.delete(key);
+          for (const at of puts) model.add(keys[at] as string);
+          await store.write([
+            ...deletes.map(
+              (at): Operation => ({
+                type: 'deleteRange',
+                start: keys[at] as string,
+                end: keys[at + width] as string,
+              }),
+            ),
+            ...puts.map((at): Operation => ({ type: 'put', key: keys[at] as string, value: '' })),
+            { type: 'del', key: '1' },
+          ]);
+        }
+        expect((await store.compact()).jobs).toBeGreaterThan(0);
+        const expected = keys.filter((key) => model.has(key));
+        for (const reverse of [false, true]) {
+          const seen: string[] = [];
+          for await (const { key } of store.scan({ reverse })) seen.push(text(key) as string);
+          expect(reverse ? seen.reverse() : seen).toEqual(expected);
+        }
+        for (const key of keys) expect((await store.get(key)) !== undefined).toBe(model.has(key));
+        expect((await store.verify()).findings).toEqual([]);
+        await store.close();
+      }),
+      { numRuns: 40 },
+    );
   });
 
   it('are found like any other, whatever is written and merged', async () => {

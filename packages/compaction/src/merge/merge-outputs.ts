@@ -141,8 +141,8 @@ export class MergeOutputs {
   /** Ends all files. Each is made when it is asked for, so the ones before can be let go of. */
   *finish(): Generator<MergeOutput> {
     for (const stream of this.#streams) {
-      const output = stream.finish(undefined);
-      if (output !== undefined) yield output;
+      for (let output = stream.finish(undefined); output !== undefined; output = stream.finish(undefined))
+        yield output;
     }
   }
 

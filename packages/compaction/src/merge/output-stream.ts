@@ -2,7 +2,7 @@
  * Files of one tier, written one after the other from rows in order.
  *
  *     rows           a a b c c c | d e e | f g …          a file is full: it ends before the next user key
- *     range delete     [b ------- . ---- . -- h)          cut at the same keys
+ *     range delete     [b ------- . ---- . -- h)          cut at the same keys, and where range deletes alone fill a file
  *
  * Invariants:
  * - All versions of a key are in one file; the files of a stream are disjoint and ascend, range deletes included.
@@ -19,9 +19,11 @@ import {
   type SstWriterOptions,
 } from '@clortho/sst';
 import type { Tier } from '../strategy/compaction-file.ts';
+import { compareUppers } from '../strategy/overlap.ts';
 import { clipRangeDeletes } from '../versions/clip-range-deletes.ts';
 import type { MergeOutput } from './merge-job.ts';
 import type { RowSink } from './merge-rules.ts';
+import { rangeDeleteFences } from './range-delete-fences.ts';
 
 const MEASUREMENTS_PER_FILE = 64;
 
@@ -59,8 +61,8 @@ export class OutputStream implements RowSink {
   readonly #settings: StreamSettings;
   readonly #identity: StreamIdentity;
   #writer: SstWriter | undefined;
-  /** Where the file in progress may begin: where the last one ended. */
-  #lower: Uint8Array = EMPTY_BYTES;
+  /** Where the file in progress may begin: where the last one ended; `undefined` after the last of all. */
+  #lower: Uint8Array | undefined = EMPTY_BYTES;
   /** The last key that was appended: that of a row of a block, or else bytes. */
   #lastBlock: Block | undefined;
   #lastRow = 0;
@@ -74,15 +76,20 @@ export class OutputStream implements RowSink {
   #isFull = false;
   /** The first fence above the first key of the file in progress, or of the next one. */
   #fence = 0;
+  /** Where files end for their range deletes, also those without rows: what is above `#lower`, the next one last. */
+  readonly #stops: Uint8Array[];
 
   /** Creates a stream without files. */
   constructor(settings: StreamSettings, identity: StreamIdentity) {
     this.#settings = settings;
     this.#identity = identity;
+    this.#stops = rangeDeleteFences(identity.rangeDeletes, settings.targetFileBytes).reverse();
   }
 
   /** Tells whether the file in progress must end before the key `next`: it is full, or a fence stands between. */
   endsBefore(next: Key): boolean {
+    const stop = this.#stops.at(-1);
+    if (stop !== undefined && isAtOrBelow(stop, next)) return true;
     if (this.#writer === undefined) return false;
     const fence = this.#identity.fences[this.#fence];
     return this.#isFull || (fence !== undefined && isAtOrBelow(fence, next));
@@ -92,7 +99,7 @@ export class OutputStream implements RowSink {
   fenceAbove(next: Key): Uint8Array | undefined {
     const { fences } = this.#identity;
     if (this.#writer === undefined) this.#passFences(next);
-    return fences[this.#fence];
+    return lesser(fences[this.#fence], this.#stops.at(-1));
   }
 
   /**
@@ -188,15 +195,22 @@ export class OutputStream implements RowSink {
   }
 
   /**
-   * Ends the file in progress before the key `boundary`, or for good when it is `undefined`, and returns it;
-   * `undefined` if there is nothing in it.
+   * Ends the file in progress before the key `next`, or with all that is left when it is `undefined`, and returns it;
+   * `undefined` if there is nothing in it. It ends earlier where range deletes fill it: then there is another one.
    */
-  finish(boundary: Uint8Array | undefined): MergeOutput | undefined {
-    const range = { lower: this.#lower, upper: boundary };
-    const rangeDeletes = clipRangeDeletes(this.#identity.rangeDeletes, range);
-    if (boundary !== undefined) this.#lower = boundary;
+  finish(next: Uint8Array | undefined): MergeOutput | undefined {
+    if (this.#lower === undefined) return undefined;
+    const stop = this.#stops.at(-1);
+    const boundary = lesser(next, stop);
+    if (boundary === stop) this.#stops.pop();
+    const rangeDeletes = clipRangeDeletes(this.#identity.rangeDeletes, {
+      lower: this.#lower,
+      upper: boundary,
+    });
+    this.#lower = boundary;
     const writer =
       this.#writer ?? (rangeDeletes.length > 0 ? new SstWriter(this.#settings.writerOptions()) : undefined);
+    invariant(writer !== undefined || boundary === next, 'range deletes end no file that is empty');
     if (writer === undefined) return undefined;
     const hasRows = this.#writer !== undefined;
     this.#writer = undefined;
@@ -243,6 +257,11 @@ function keyOf(block: Block, row: number): Key {
 
 function isAtOrBelow(fence: Uint8Array, { keyBytes, keyStart, keyEnd }: Key): boolean {
   return compareSlices(fence, 0, fence.length, keyBytes, keyStart, keyEnd) <= 0;
+}
+
+/** Returns the lesser of two upper bounds, the second of equal ones. */
+function lesser(left: Uint8Array | undefined, right: Uint8Array | undefined): Uint8Array | undefined {
+  return compareUppers(left, right) < 0 ? left : right;
 }
 
 /** Returns the least exclusive bound above the last row and the range deletes, as a copy. */

@@ -4,6 +4,8 @@
  * A job whose operator, filter or collectors are functions cannot leave its thread, and a small one need not: they run here, in
  * slices. So does one of a few megabytes while no thread is ready: writers may be waiting for it.
  *
+ * Range deletes are objects on the heap. A merge of more than its share can hold gets a thread of its own, with a heap that fits them.
+ *
  * A worker that dies, of a user's function or for want of memory, fails its merges and is replaced by the next. Where no thread
  * comes up at all, as in a bundle, everything runs here: the process is warned once.
  */
@@ -22,7 +24,7 @@ export interface CompactionPoolOptions {
   readonly threads?: number | undefined;
   /** At most so many merges share a thread: while one waits for its input, another goes on. Default 1. */
   readonly mergesPerThread?: number | undefined;
-  /** The heap of a worker, in MiB; one that needs more dies. Blocks and files are not on it. Default 512. */
+  /** The heap of a worker, in MiB; one that needs more dies. Blocks and files are not on it; range deletes get more. Default 512. */
   readonly heapMiB?: number | undefined;
 }
 
@@ -51,6 +53,9 @@ const SMALL: Size = { bytes: 16 * 1024, rows: 256 };
 /** And one of no more than this is as a rule done before a thread has started; it runs in slices of so many milliseconds. */
 const SOONER_THAN_A_THREAD: Size = { bytes: 4 * 1024 * 1024, rows: 65_536 };
 const SLICE_MS = 2;
+/** A range delete takes as long as so many rows, and cannot be sliced; it takes so much of the heap at most. */
+const RANGE_DELETE_ROWS = 32;
+const RANGE_DELETE_MIB = 1 / 1024;
 /** How long it takes until threads are tried again where none came up. */
 const NO_THREADS_MS = 60_000;
 
@@ -104,6 +109,15 @@ export function compactionPool({
       lastHereMs = now;
       return executeMerge(job, io, { ...options, sliceMs: SLICE_MS });
     }
+    const rangeDeletesMiB = Math.ceil(sumOf(job, 'rangeDeletes') * RANGE_DELETE_MIB);
+    if (2 * rangeDeletesMiB * mergesPerThread > heapMiB) {
+      const own = compactionPool({ heapMiB: heapMiB + 2 * rangeDeletesMiB });
+      try {
+        return await own.run(job, io, options);
+      } finally {
+        await own.close();
+      }
+    }
     const result = await withThreads((started) => runInWorker(started, job, io, options));
     return result ?? executeMerge(job, io, options);
   };
@@ -130,13 +144,18 @@ function isPlainData(job: MergeJob): boolean {
 }
 
 /** Tells whether a merge is no more work than a size says, whatever its rows are: other codecs than LZ4 make far more of a few bytes. */
-function isWithin({ plan, operator, filter, collectors = [], writer }: MergeJob, most: Size): boolean {
+function isWithin(job: MergeJob, most: Size): boolean {
+  const { operator, filter, collectors = [], writer } = job;
   const { codec = 'lz4' } = writer ?? {};
   // A user's functions stay where they hold up nobody.
   if (operator !== undefined || filter !== undefined || collectors.length > 0) return false;
   if (codec !== 'lz4' && codec !== 'none') return false;
-  const bytes = plan.inputs.reduce((sum, file) => sum + file.bytes, 0);
-  return bytes <= most.bytes && plan.inputs.reduce((sum, { rows }) => sum + rows, 0) <= most.rows;
+  const rows = sumOf(job, 'rows') + RANGE_DELETE_ROWS * sumOf(job, 'rangeDeletes');
+  return sumOf(job, 'bytes') <= most.bytes && rows <= most.rows;
+}
+
+function sumOf({ plan }: MergeJob, what: 'bytes' | 'rows' | 'rangeDeletes'): number {
+  return plan.inputs.reduce((sum, file) => sum + file[what], 0);
 }
 
 async function runInWorker(

@@ -1,5 +1,5 @@
 import { compareBytes, concatBytes, decodeUtf8, encodeUtf8 } from '@clortho/base';
-import { type MinMax, NEVER, PUT, type Row, Sst } from '@clortho/sst';
+import { type MinMax, NEVER, PUT, type RangeDelete, type Row, Sst } from '@clortho/sst';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -179,6 +179,72 @@ describe('executeMerge', () => {
     expect(outputs.every(({ file }) => file.run === 2 && file.level === 1 && file.tier === 'delta')).toBe(
       true,
     );
+  });
+
+  it('ends files that range deletes fill, with rows or without, and covers every key as before', async () => {
+    const range = fc.tuple(fc.nat(60), fc.oneof({ weight: 9, arbitrary: fc.nat(2) }, fc.nat(60)));
+    const commit = fc.tuple(
+      fc.uniqueArray(fc.nat(60), { maxLength: 8 }),
+      fc.array(range, { minLength: 1, maxLength: 30, size: 'max' }),
+    );
+    const covers = (ranges: readonly RangeDelete[]): number[][] =>
+      Array.from({ length: 125 }, (_, number) => {
+        const key = encodeUtf8(keyOf(number));
+        const over = ranges.filter(
+          ({ start, end }) => compareBytes(start, key) <= 0 && compareBytes(key, end) < 0,
+        );
+        return over.map(({ timestamp }) => timestamp).sort((left, right) => left - right);
+      });
+    await fc.assert(
+      fc.asyncProperty(
+        fc.array(commit, { minLength: 1, maxLength: 4 }),
+        fc.constantFrom(1, 400, 2000),
+        async (commits, targetFileBytes) => {
+          const store = new FileStore();
+          for (const [index, [numbers, ranges]] of commits.entries()) {
+            const timestamp = index + 1;
+            const keys = numbers.map(keyOf).sort();
+            const rangeDeletes = ranges.map(([from, more]) => ({
+              start: encodeUtf8(keyOf(from)),
+              end: encodeUtf8(keyOf(from + 1 + more)),
+              timestamp,
+            }));
+            store.commit(
+              timestamp,
+              keys.map((key) => put(key, timestamp)),
+              rangeDeletes,
+            );
+          }
+          const before = store.read(store.files);
+          const plan: MergePlan = { ...planOf(store), output: 'delta', level: 1 };
+          await executeMerge({ plan, targetFileBytes }, store.io);
+          const files = store.install(plan).map(({ file }) => file);
+          const after = store.read(store.files);
+          expect(covers(after.rangeDeletes)).toEqual(covers(before.rangeDeletes));
+          expect(after.rows).toHaveLength(before.rows.length);
+          for (const [index, { lower }] of files.slice(1).entries())
+            expect(compareBytes(files[index]?.upper as Uint8Array, lower)).toBeLessThanOrEqual(0);
+        },
+      ),
+      { numRuns: 300 },
+    );
+  });
+
+  it('merges more bounds of range deletes than a file can hold', async () => {
+    const store = new FileStore();
+    const tail = 'x'.repeat(60_000);
+    for (const timestamp of [1, 2]) {
+      const starts = Array.from({ length: 600 }, (_, index) => `${keyOf(2 * index + timestamp)}${tail}`);
+      const ranges = starts.map((start) => ({
+        start: encodeUtf8(start),
+        end: encodeUtf8(`${start}~`),
+        timestamp,
+      }));
+      store.commit(timestamp, [], ranges);
+    }
+    const plan: MergePlan = { ...planOf(store), output: 'delta', level: 1 };
+    const { outputs } = await executeMerge({ plan, targetFileBytes: 2 ** 30 }, store.io);
+    expect(outputs.map(({ file }) => file.rangeDeletes)).toEqual([280, 280, 280, 280, 80]);
   });
 
   it('gives different salts to its outputs, the same ones every time', async () => {

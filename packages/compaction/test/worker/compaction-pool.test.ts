@@ -42,6 +42,24 @@ async function outputsOf(pool: CompactionPool, store: FileStore, job: MergeJob):
   return outputs.map((output) => ({ ...output, chunks: [concatBytes(output.chunks)] }));
 }
 
+/** Only a worker takes the memory of reads away. */
+async function runWhere(
+  pool: CompactionPool,
+  store: FileStore,
+  job: MergeJob,
+): Promise<{ isInWorker: boolean; rowsWritten: number }> {
+  const reads: Uint8Array[] = [];
+  const open: MergeIo['open'] = (file) => ({
+    read: async (...range) => {
+      const bytes = new Uint8Array(await store.io.open(file).read(...range));
+      reads.push(bytes);
+      return bytes;
+    },
+  });
+  const { rowsWritten } = await pool.run(job, { open, emit: () => Promise.resolve(), givesReads: true });
+  return { isInWorker: reads.every(({ length }) => length === 0), rowsWritten };
+}
+
 describe('compactionPool', () => {
   it('gives in a worker what it gives on this thread', async () => {
     const { store, job } = filled();
@@ -256,6 +274,21 @@ describe('compactionPool', () => {
     await pool.close();
   });
 
+  it('merges more range deletes than the heap of its workers holds, and not on this thread', async () => {
+    const store = new FileStore();
+    const ranges = Array.from({ length: 150_000 }, (_, index) => ({
+      start: encodeUtf8(`${index}a`),
+      end: encodeUtf8(`${index}b`),
+      timestamp: 1,
+    }));
+    store.commit(1, [], ranges);
+    const plan = manualStrategy()({ files: store.files, horizon: 1, pins: [], upper: 1 });
+    if (plan.kind !== 'merge') throw new Error('expected a merge');
+    const pool = compactionPool({ heapMiB: 32 });
+    expect(await runWhere(pool, store, { plan })).toEqual({ isInWorker: true, rowsWritten: 0 });
+    await pool.close();
+  });
+
   it('merges on this thread, and says so once, where the file of the threads is missing', async () => {
     const built = new URL('../../dist/', import.meta.url);
     const bundled = new URL('../../.run/bundled/', import.meta.url);
@@ -290,19 +323,10 @@ describe('compactionPool', () => {
     }
     const plan = manualStrategy()({ files: store.files, horizon: 2, pins: [], upper: 2 });
     if (plan.kind !== 'merge') throw new Error('expected a merge');
-    /** Only a worker takes the memory of reads away. */
     const isInWorker = async (pool: CompactionPool, job: MergeJob = { plan }): Promise<boolean> => {
-      const reads: Uint8Array[] = [];
-      const open: MergeIo['open'] = (file) => ({
-        read: async (...range) => {
-          const bytes = new Uint8Array(await store.io.open(file).read(...range));
-          reads.push(bytes);
-          return bytes;
-        },
-      });
-      const { rowsWritten } = await pool.run(job, { open, emit: () => Promise.resolve(), givesReads: true });
-      expect(rowsWritten).toBe(500);
-      return reads.every(({ length }) => length === 0);
+      const outcome = await runWhere(pool, store, job);
+      expect(outcome.rowsWritten).toBe(500);
+      return outcome.isInWorker;
     };
 
     it('does not wait for a thread to start, and those after it go to that thread', async () => {

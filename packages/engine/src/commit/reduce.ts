@@ -9,15 +9,15 @@
  * - Per shard and family every key has at most one row, and rows are in key order.
  * - A range delete covers strictly older timestamps; rows of the same group that it covers and that came before
  *   it are dropped here, rows that came after it stay.
+ * - Range deletes that overlap or touch become one: at most one of a commit covers a key.
  * - Rows are numbers: their bytes stay where they were gathered.
  */
 import { compareBytes, compareSlices, type Steps } from '@clortho/base';
 import { mergeValues, RangeDeleteIndex } from '@clortho/compaction';
 import type { ShardMap } from '@clortho/manifest';
-import { DELETE, MERGE, PUT, type RowKind, sortKeySlicesInSteps } from '@clortho/sst';
+import { DELETE, MERGE, PUT, type RowKind, sortKeySlicesInSteps, sortKeys } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { ParsedBatch } from '../input/batch.ts';
-import type { RangeOperation } from '../input/family-operations.ts';
 import { type Columns, gatherColumns } from './columns.ts';
 
 /** Sorted rows of a group: row i is operation `order[i]` of the columns. */
@@ -61,7 +61,8 @@ export function* reduceBatches(batches: readonly ParsedBatch[], map: ShardMap): 
 }
 
 function cutAtShards(rows: ReducedRows, map: ShardMap): RowSet[] {
-  const { family, ranges } = rows.columns;
+  const { family } = rows.columns;
+  const ranges = joined(rows.columns.ranges);
   const sets: RowSet[] = [];
   let start = 0;
   for (const [position, shard] of map.shards.entries()) {
@@ -75,6 +76,19 @@ function cutAtShards(rows: ReducedRows, map: ShardMap): RowSet[] {
     start = end;
   }
   return sets;
+}
+
+/** Returns the fewest ranges that cover the same keys, ascending. */
+function joined(ranges: readonly Bounds[]): readonly Bounds[] {
+  if (ranges.length < 2) return ranges;
+  const all: { readonly start: Uint8Array; end: Uint8Array }[] = [];
+  for (const index of sortKeys(ranges.map(({ start }) => start))) {
+    const { start, end } = ranges[index] as Bounds;
+    const last = all.at(-1);
+    if (last === undefined || compareBytes(last.end, start) < 0) all.push({ start, end });
+    else if (compareBytes(last.end, end) < 0) last.end = end;
+  }
+  return all;
 }
 
 /** Returns the position of the first row whose key is `bound` or sorts behind it. */
@@ -93,7 +107,7 @@ function firstRowFrom({ columns, order }: ReducedRows, bound: Uint8Array): numbe
 }
 
 /** Returns the part of a range delete in the shard at `position`, if it has one. */
-function clippedTo(position: number, { start, end }: RangeOperation, map: ShardMap): Bounds[] {
+function clippedTo(position: number, { start, end }: Bounds, map: ShardMap): Bounds[] {
   const lower = map.splits[position - 1];
   const upper = map.splits[position];
   const from = lower !== undefined && compareBytes(lower, start) > 0 ? lower : start;
