@@ -2,7 +2,7 @@
  * The LMDB database in a directory, as its thread sees it.
  *
  *     DIRECTORY/registers.mdb        the data, see `database-keys.ts`
- *     DIRECTORY/registers.mdb-lock   its lock
+ *     DIRECTORY/registers.mdb-lock   its lock, see `lock-file.ts`
  *     DIRECTORY/registers.gate       a database without data, for its lock: who opens or writes the data holds it
  *     DIRECTORY/registers.commit     the last commit that all readers see, see `commit-mark.ts`
  *
@@ -24,6 +24,7 @@ import { CommitMark } from './commit-mark.ts';
 import { MARKER, MARKER_KEY } from './database-keys.ts';
 import { flushDirectories } from './durable-name.ts';
 import { checkLmdbFile } from './file.ts';
+import { createLockFile } from './lock-file.ts';
 
 /** An LMDB database with binary keys and values. */
 type Binary = Lmdb.RootDatabase<Uint8Array, Uint8Array>;
@@ -51,6 +52,7 @@ export async function openDatabase(path: string): Promise<Database> {
   const blocks = await Promise.all([path, `${path}-lock`, gatePath, `${gatePath}-lock`].map(blocksOf));
   if (blocks[0] !== undefined) await checkLmdbFile(path);
   if (blocks.some((count = 0) => count === 0)) await checkRoom(dirname(path));
+  if (blocks[1] === undefined) await createLockFile(`${path}-lock`, READERS_MAX);
   const gate = openFileAt(gatePath);
   return gate.transactionSync(() => {
     const data = openFileAt(path);
