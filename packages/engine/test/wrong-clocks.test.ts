@@ -141,6 +141,7 @@ it('sizes and times that are none are refused', async () => {
   for (const options of [
     { tuning: { historyBucketMs: 0 } },
     { tuning: { fileBytes: Number.NaN } },
+    ...[0, 0.5, 2 ** 26 + 1].map((blockBytes) => ({ tuning: { blockBytes } })),
     { refreshMs: -1 },
     { closeMsMax: Number.NaN },
   ])

@@ -1,12 +1,12 @@
 /** Options that make no sense are refused before anything is opened: some would keep a thread busy for ever. */
 import { ClorthoError } from '@clortho/base';
 import type { HedgeOptions } from '@clortho/object-store';
+import { VALUE_BYTES_MAX } from '@clortho/sst';
 import { checkNames } from '../input/known-options.ts';
 import type { FamilyOptions, OpenOptions, Tuning } from '../options.ts';
 
 /** Of these there must be some; of all others none may mean something. */
 const ABOVE_ZERO: ReadonlySet<string> = new Set<keyof Tuning>([
-  'blockBytes',
   'fileBytes',
   'historyBucketMs',
   'partBytes',
@@ -40,6 +40,7 @@ export function checkOptions({ tuning, ...options }: OpenOptions): void {
   }
   for (const [name, value] of Object.entries(tuning ?? {}))
     if (value !== undefined) check(`tuning.${name}`, value, ABOVE_ZERO.has(name));
+  if (tuning?.blockBytes !== undefined) checkBlockBytes(tuning.blockBytes);
   for (const name of ['cacheBytes', 'tableBytes', 'queueBytes', 'refreshMs', 'closeMsMax'] as const) {
     const value = options[name];
     if (value !== undefined) check(name, value, false);
@@ -57,6 +58,12 @@ export function checkFamilyOptions(options: FamilyOptions): void {
     const own = options[name];
     if (own !== undefined) checkNames(own, name);
   }
+}
+
+function checkBlockBytes(bytes: number): void {
+  if (Number.isInteger(bytes) && bytes >= 1 && bytes <= VALUE_BYTES_MAX) return;
+  const message = `a block has 1 to ${VALUE_BYTES_MAX} whole bytes: tuning.blockBytes=${bytes}`;
+  throw new ClorthoError('CLORTHO_INVALID', message);
 }
 
 function checkDiskCache({ directory, bytesMax = 0 }: NonNullable<OpenOptions['diskCache']>): void {
