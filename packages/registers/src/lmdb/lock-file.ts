@@ -8,24 +8,21 @@
  * - The file is closed before it has its name: a process that closes a lock file loses its locks on it.
  * - One that is there stays as it is.
  */
-import { link, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { link, rm, writeFile } from 'node:fs/promises';
+import { idSource, systemClock, systemRandom } from '@clortho/base';
 
 const HEAD_BYTES = 4096;
 const READER_BYTES = 64;
-/** Somebody else was faster, or the file system has no hard links: LMDB makes the file then. */
-const HARMLESS: ReadonlySet<unknown> = new Set(['EEXIST', 'EPERM', 'ENOTSUP', 'ENOSYS']);
 
-/** Makes the lock file at `path` for so many readers, unless there is one. Throws what the file system throws. */
+/** Makes the lock file at `path` for so many readers, if it can and there is none. */
 export async function createLockFile(path: string, readers: number): Promise<void> {
-  const folder = await mkdtemp(`${path}.`);
+  const filled = `${path}.${idSource(systemClock, systemRandom).mint()}`;
   try {
-    const filled = join(folder, 'lock');
-    await writeFile(filled, new Uint8Array(HEAD_BYTES + readers * READER_BYTES), { mode: 0o664 });
-    await link(filled, path).catch((error: NodeJS.ErrnoException) => {
-      if (!HARMLESS.has(error.code)) throw error;
-    });
+    await writeFile(filled, new Uint8Array(HEAD_BYTES + readers * READER_BYTES), { flag: 'wx', mode: 0o664 });
+    await link(filled, path);
+  } catch {
+    // Somebody else was faster, or there are no hard links here. LMDB makes a file that is missing, or says why it cannot.
   } finally {
-    await rm(folder, { recursive: true });
+    await rm(filled, { force: true });
   }
 }
