@@ -109,9 +109,9 @@ export function compactionPool({
       lastHereMs = now;
       return executeMerge(job, io, { ...options, sliceMs: SLICE_MS });
     }
-    const rangeDeletesMiB = Math.ceil(sumOf(job, 'rangeDeletes') * RANGE_DELETE_MIB);
+    const rangeDeletesMiB = sumOf(job, 'rangeDeletes') * RANGE_DELETE_MIB;
     if (2 * rangeDeletesMiB * mergesPerThread > heapMiB) {
-      const own = compactionPool({ heapMiB: heapMiB + 2 * rangeDeletesMiB });
+      const own = compactionPool({ heapMiB: heapMiB + Math.ceil(2 * rangeDeletesMiB) });
       try {
         return await own.run(job, io, options);
       } finally {

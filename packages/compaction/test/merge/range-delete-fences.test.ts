@@ -39,3 +39,20 @@ it('leaves no file empty, and at most doubles the ranges, however they overlap',
     ),
   );
 });
+
+it('makes no long key the bound of many short ranges', () => {
+  const long = (first: number): Uint8Array => new Uint8Array(60_000).fill(first);
+  const ranges = Array.from({ length: 20 }, (_, at) => ({
+    start: long(at + 1),
+    end: long(at + 2),
+    timestamp: 1,
+  }));
+  expect(rangeDeleteFences(ranges, 1_000_000)).toHaveLength(2);
+  const around = Array.from({ length: 100 }, () => rangeOf(0, 255));
+  expect(rangeDeleteFences([...ranges, ...around], 1_000_000)).toEqual([]);
+});
+
+it('makes few files, however small they are to be', () => {
+  const ranges = Array.from({ length: 240 }, (_, at) => rangeOf(at, at + 1));
+  expect(rangeDeleteFences(ranges, 1)).toHaveLength(15);
+});

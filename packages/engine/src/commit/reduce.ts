@@ -9,7 +9,7 @@
  * - Per shard and family every key has at most one row, and rows are in key order.
  * - A range delete covers strictly older timestamps; rows of the same group that it covers and that came before
  *   it are dropped here, rows that came after it stay.
- * - Range deletes that overlap or touch become one: at most one of a commit covers a key.
+ * - Range deletes that overlap become one: at most one of a commit covers a key.
  * - Rows are numbers: their bytes stay where they were gathered.
  */
 import { compareBytes, compareSlices, type Steps } from '@clortho/base';
@@ -78,14 +78,14 @@ function cutAtShards(rows: ReducedRows, map: ShardMap): RowSet[] {
   return sets;
 }
 
-/** Returns the fewest ranges that cover the same keys, ascending. */
+/** Returns disjoint ranges that cover the same keys, ascending. Those that only touch stay apart: compaction counts them for what they free. */
 function joined(ranges: readonly Bounds[]): readonly Bounds[] {
   if (ranges.length < 2) return ranges;
   const all: { readonly start: Uint8Array; end: Uint8Array }[] = [];
   for (const index of sortKeys(ranges.map(({ start }) => start))) {
     const { start, end } = ranges[index] as Bounds;
     const last = all.at(-1);
-    if (last === undefined || compareBytes(last.end, start) < 0) all.push({ start, end });
+    if (last === undefined || compareBytes(last.end, start) <= 0) all.push({ start, end });
     else if (compareBytes(last.end, end) < 0) last.end = end;
   }
   return all;

@@ -33,7 +33,8 @@ interface Outcome {
 /** Applies operations in order; returns `family/key kind value` of every row that is left, and the range deletes. */
 function applied(operations: readonly Operation[]): { rows: string[]; ranges: string[] } {
   const outcomes = new Map<string, Outcome>();
-  const wiped = new Set<string>();
+  const starts = new Set<string>();
+  const inside = new Set<string>();
   for (const operation of operations) {
     const family = operation.family ?? 'f0';
     if (operation.type === 'deleteRange') {
@@ -41,7 +42,7 @@ function applied(operations: readonly Operation[]): { rows: string[]; ranges: st
       if (start === end) continue;
       for (const key of KEYS.filter((one) => one >= start && one < end)) {
         outcomes.set(`${family}/${key}`, { isWiped: true });
-        wiped.add(`${family}/${key}`);
+        (key === start ? starts : inside).add(`${family}/${key}`);
       }
       continue;
     }
@@ -58,11 +59,12 @@ function applied(operations: readonly Operation[]): { rows: string[]; ranges: st
   const rows = [...outcomes].flatMap(([id, { row }]) => {
     return row === undefined ? [] : [`${id} ${NAMES[row.kind as typeof PUT]} ${row.value}`];
   });
-  // Bounds are keys: a range begins where a wiped one follows one that is not, and the other way round it ends.
+  // Bounds are keys: a range goes on over those that lie inside of one that was given.
   const ranges = ['f0', 'f1'].flatMap((name) => {
-    const isWiped = (at: number): boolean => wiped.has(`${name}/${KEYS[at]}`);
-    const bounds = KEYS.filter((_, at) => isWiped(at) !== isWiped(at - 1));
-    return bounds.flatMap((start, at) => (at % 2 === 0 ? [`${name} ${start} ${bounds[at + 1]}`] : []));
+    const bounds = KEYS.filter((key) => !inside.has(`${name}/${key}`));
+    return bounds.flatMap((start, at) =>
+      starts.has(`${name}/${start}`) ? [`${name} ${start} ${bounds[at + 1]}`] : [],
+    );
   });
   return { rows: rows.sort(), ranges };
 }
@@ -129,7 +131,7 @@ describe('reducing a group of batches', () => {
             for (const { start } of set.rangeDeletes) expect(isInShard(decodeUtf8(start))).toBe(true);
             expect(rows.length + set.rangeDeletes.length).toBeGreaterThan(0);
           }
-          // Where no shard cuts them, they are the fewest that cover what was given.
+          // Where no shard cuts them, they are those that were given, joined where they overlap.
           if (splits.length > 0) return;
           const ranges = sets.flatMap(({ family: { record }, rangeDeletes }) =>
             rangeDeletes.map(({ start, end }) => `${record.name} ${decodeUtf8(start)} ${decodeUtf8(end)}`),
