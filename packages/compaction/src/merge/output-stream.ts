@@ -77,19 +77,19 @@ export class OutputStream implements RowSink {
   /** The first fence above the first key of the file in progress, or of the next one. */
   #fence = 0;
   /** Where files end for their range deletes, also those without rows: what is above `#lower`, the next one last. */
-  readonly #stops: Uint8Array[];
+  readonly #rangeDeleteFences: Uint8Array[];
 
   /** Creates a stream without files. */
   constructor(settings: StreamSettings, identity: StreamIdentity) {
     this.#settings = settings;
     this.#identity = identity;
-    this.#stops = rangeDeleteFences(identity.rangeDeletes, settings.targetFileBytes).reverse();
+    this.#rangeDeleteFences = rangeDeleteFences(identity.rangeDeletes, settings.targetFileBytes).reverse();
   }
 
   /** Tells whether the file in progress must end before the key `next`: it is full, or a fence stands between. */
   endsBefore(next: Key): boolean {
-    const stop = this.#stops.at(-1);
-    if (stop !== undefined && isAtOrBelow(stop, next)) return true;
+    const rangeDeleteFence = this.#rangeDeleteFences.at(-1);
+    if (rangeDeleteFence !== undefined && isAtOrBelow(rangeDeleteFence, next)) return true;
     if (this.#writer === undefined) return false;
     const fence = this.#identity.fences[this.#fence];
     return this.#isFull || (fence !== undefined && isAtOrBelow(fence, next));
@@ -99,7 +99,7 @@ export class OutputStream implements RowSink {
   fenceAbove(next: Key): Uint8Array | undefined {
     const { fences } = this.#identity;
     if (this.#writer === undefined) this.#passFences(next);
-    return lesser(fences[this.#fence], this.#stops.at(-1));
+    return lesser(fences[this.#fence], this.#rangeDeleteFences.at(-1));
   }
 
   /**
@@ -200,9 +200,9 @@ export class OutputStream implements RowSink {
    */
   finish(next: Uint8Array | undefined): MergeOutput | undefined {
     if (this.#lower === undefined) return undefined;
-    const stop = this.#stops.at(-1);
-    const boundary = lesser(next, stop);
-    if (boundary === stop) this.#stops.pop();
+    const rangeDeleteFence = this.#rangeDeleteFences.at(-1);
+    const boundary = lesser(next, rangeDeleteFence);
+    if (boundary === rangeDeleteFence) this.#rangeDeleteFences.pop();
     const rangeDeletes = clipRangeDeletes(this.#identity.rangeDeletes, {
       lower: this.#lower,
       upper: boundary,
