@@ -98,6 +98,9 @@ importers:
       publint:
         specifier: 0.3.25
         version: 0.3.25
+      rolldown:
+        specifier: 1.2.19
+        version: 1.2.19
       turbo:
         specifier: 2.11.11
         version: 2.11.11

@@ -8,7 +8,7 @@
  * The projects lie in a temporary directory outside the workspace; all but the tarballs comes from the registry. The
  * projects of single packages are installed by pnpm without hoisting: a package finds there what it declares and
  * nothing else, while npm would put what its siblings need within its reach. An example may import the package and
- * what that declares; it passes when it exits with 0 within a minute and prints something. The engine is tried in a bundle as well,
+ * what that declares; it passes when it exits with 0 within a minute and prints something. The engine is tried with its threads, and in a bundle,
  * as functions in a cloud are deployed: without a file but the bundle.
  *
  *     node scripts/packages.mjs [name …]          default: all; the packages must be built
@@ -49,6 +49,19 @@ async function main() {
   console.log(value);
 }
 void main();
+`;
+/** Needs the files of both threads: that of the registers, and that of a merge which is too large to run without one. */
+const THREADED = `
+import { randomBytes } from 'node:crypto';
+import { open } from '@clortho/engine';
+process.on('warning', (warning) => { throw warning; });
+let threads = 0;
+process.on('worker', () => { threads += 1; });
+const store = await open('file:threaded');
+for (const key of ['a', 'b', 'a']) await store.put(key, randomBytes(3_000_000));
+const { jobs } = await store.compact();
+await store.close();
+if (jobs === 0 || threads !== 2) throw new Error(JSON.stringify({ jobs, threads }));
 `;
 /** A package that is ESM only has no types for those who cannot import it. */
 const RESOLUTIONS_IGNORED = ['node10', 'node16-cjs'];
@@ -108,15 +121,19 @@ async function use(one, alone) {
   const files = listing.trim().split('\n');
   const strays = files.filter((file) => !SHIPPED.test(file));
   if (strays.length > 0) throw new Error(`the tarball has files that nobody needs: ${strays.join(', ')}`);
-  for (const needed of ['package/LICENSE', 'package/README.md', 'package/dist/index.js']) {
+  for (const needed of ['package/LICENSE', 'package/README.md', 'package/dist/index.d.ts']) {
     if (!files.includes(needed)) throw new Error(`the tarball lacks ${needed}`);
   }
   await execute(join('node_modules', '.bin', 'publint'), ['run', one.tarball, '--strict']);
   await checkTypes(one);
   await alone;
   for (const example of examples) await runExample(projectOf(one), example);
-  if (one.name === 'engine') for (const format of ['cjs', 'esm']) await runBundle(projectOf(one), format);
-  return `${files.length} files, ${examples.length === 1 ? 'its example runs' : 'its examples run, also in a bundle'}`;
+  if (one.name === 'engine') {
+    writeFileSync(join(projectOf(one), 'threaded.mjs'), THREADED);
+    await run(projectOf(one), 'threaded.mjs');
+    for (const format of ['cjs', 'esm']) await runBundle(projectOf(one), format);
+  }
+  return `${files.length} files, ${examples.length === 1 ? 'its example runs' : 'its examples run, its threads, and a bundle'}`;
 }
 
 /** What `attw --profile esm-only` checks: in this process, because loading its compiler takes longer than its work. */

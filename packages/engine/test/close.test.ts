@@ -246,7 +246,7 @@ describe('close', () => {
 
   it('lets the process end by itself, and another one find the data', async () => {
     const directory = await mkdtemp(join(tmpdir(), 'clortho-close-'));
-    const entry = fileURLToPath(new URL('../dist/index.js', import.meta.url));
+    const entry = fileURLToPath(new URL('../dist/linked/index.js', import.meta.url));
     const script = `
       import { open } from ${JSON.stringify(entry)};
       const store = await open(${JSON.stringify(`file:${directory}`)}, { tuning: { deltaRuns: 1 }, families: { f: { merge: 'sum' } } });
@@ -272,7 +272,7 @@ describe('close', () => {
   }, 20_000);
 
   it('lets the process end by itself, even with a backend that never answers', async () => {
-    const entry = fileURLToPath(new URL('../dist/index.js', import.meta.url));
+    const entry = fileURLToPath(new URL('../dist/linked/index.js', import.meta.url));
     const directory = await mkdtemp(join(tmpdir(), 'clortho-close-'));
     const script = `
       import { memoryObjectStore } from '@clortho/object-store';

@@ -38,7 +38,7 @@ it('takes the bytes and dates of another realm, and keeps copies of them', async
 });
 
 it('works in a folder, with a cache on disk, where the errors of Node are no instances of Error', async () => {
-  const engine = fileURLToPath(new URL('../dist/index.js', import.meta.url));
+  const engine = fileURLToPath(new URL('../dist/linked/index.js', import.meta.url));
   const script = `
     globalThis.Error = require('node:vm').runInNewContext('Error');
     import(process.argv[1]).then(async ({ open }) => {

@@ -1,5 +1,5 @@
 /** Puts objects into the cache in DIRECTORY without end, more than it holds; prints a line once it was full. */
-import { openDiskCache } from '../../dist/index.js';
+import { openDiskCache } from '../../dist/linked/index.js';
 
 const [, , directory] = process.argv;
 const cache = await openDiskCache({ directory, bytesMax: 10 * 1024 * 1024, pageBytes: 256 * 1024 });

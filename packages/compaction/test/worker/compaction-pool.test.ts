@@ -290,7 +290,7 @@ describe('compactionPool', () => {
   });
 
   it('merges on this thread, and says so once, where the file of the threads is missing', async () => {
-    const built = new URL('../../dist/', import.meta.url);
+    const built = new URL('../../dist/linked/', import.meta.url);
     const bundled = new URL('../../.run/bundled/', import.meta.url);
     for (const file of readdirSync(built, { recursive: true, encoding: 'utf8' })) {
       if (!file.endsWith('.js') || file.endsWith('merge-worker.js')) continue;

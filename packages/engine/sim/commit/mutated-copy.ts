@@ -1,7 +1,7 @@
 /**
  * A copy of the compiled packages and of the simulation, in which one rule is broken.
  *
- *     .run/mutant/node_modules/@clortho/NAME/{package.json,dist}      copies
+ *     .run/mutant/node_modules/@clortho/NAME/{package.json,dist}      copies, whose exports are the modules, not what was linked of them
  *     .run/mutant/node_modules/DEPENDENCY                             links
  *     .run/mutant/sim/                                                a copy of the compiled simulation
  */
@@ -28,7 +28,8 @@ export function mutatedCopy(packages: string, compiled: string, target: string, 
     const to = join(modules, '@clortho', name);
     mkdirSync(to, { recursive: true });
     cpSync(join(from, 'dist'), join(to, 'dist'), { recursive: true, filter: isRun });
-    cpSync(join(from, 'package.json'), join(to, 'package.json'));
+    const fields = readFileSync(join(from, 'package.json'), 'utf8');
+    writeFileSync(join(to, 'package.json'), fields.replaceAll('./dist/linked/', './dist/'));
     linkDependencies(join(from, 'node_modules'), modules);
   }
   for (const [file, text] of mutatedFiles(packages, mutant))

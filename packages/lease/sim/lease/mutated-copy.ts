@@ -1,7 +1,7 @@
 /**
  * A copy of the compiled packages and of the simulation, in which one rule is broken.
  *
- *     .run/mutant/node_modules/@clortho/{base,registers,testkit,lease}/      copies
+ *     .run/mutant/node_modules/@clortho/{base,registers,testkit,lease}/      copies, whose exports are the modules, not what was linked of them
  *     .run/mutant/node_modules/DEPENDENCY                                    links
  *     .run/mutant/sim/                                                       a copy of the compiled simulation
  */
@@ -16,9 +16,11 @@ export function mutatedCopy(packages: string, compiled: string, target: string, 
   rmSync(target, { recursive: true, force: true });
   const modules = join(target, 'node_modules');
   for (const name of COPIED) {
-    for (const part of ['dist', 'package.json'])
-      cpSync(join(packages, name, part), join(modules, '@clortho', name, part), { recursive: true });
-    linkOthers(join(packages, name, 'node_modules'), modules);
+    const [from, to] = [join(packages, name), join(modules, '@clortho', name)];
+    cpSync(join(from, 'dist'), join(to, 'dist'), { recursive: true });
+    const fields = readFileSync(join(from, 'package.json'), 'utf8');
+    writeFileSync(join(to, 'package.json'), fields.replaceAll('./dist/linked/', './dist/'));
+    linkOthers(join(from, 'node_modules'), modules);
   }
   const file = join(modules, '@clortho', 'lease', 'dist', mutant.file);
   const code = readFileSync(file, 'utf8');

@@ -1,5 +1,5 @@
 /** Puts blobs into DIRECTORY without end, several at a time, each told of on a line once it is stored. */
-import { fileObjectStore } from '../../dist/index.js';
+import { fileObjectStore } from '../../dist/linked/index.js';
 
 const [, , directory] = process.argv;
 const store = fileObjectStore(directory, { create: true });

@@ -60,11 +60,11 @@ const CALLS_MAX = 16_384;
 export const startWorker: StartWorker = (start) =>
   new Worker(workerUrl(), { name: 'clortho-lmdb', workerData: start, execArgv: [] });
 
-/** Thread and store share no source file loader, so the thread is always the built one. */
+/** Thread and store share no source file loader, so the thread is always the linked one. */
 function workerUrl(): URL {
   // A bundle of CommonJS has no URL.
   const isModule = typeof import.meta.url === 'string';
-  const url = isModule ? new URL('../../dist/lmdb/lmdb-worker.js', import.meta.url) : undefined;
+  const url = isModule ? new URL('../../dist/linked/lmdb-worker.js', import.meta.url) : undefined;
   if (url !== undefined && existsSync(url)) return url;
   const advice = 'a bundle cannot hold LMDB, leave @clortho/* outside of it';
   const file = url?.href ?? 'none';

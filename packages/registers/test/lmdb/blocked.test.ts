@@ -196,7 +196,7 @@ test('a process ends by itself, closed or not, and leaves the lock to others', a
 test('a program from the command line has a thread too', async () => {
   const directory = await temporaryDirectory();
   const program = `
-    const { lmdbRegisterStore } = await import(${JSON.stringify(new URL('../../dist/index.js', import.meta.url).href)});
+    const { lmdbRegisterStore } = await import(${JSON.stringify(new URL('../../dist/linked/index.js', import.meta.url).href)});
     const store = await lmdbRegisterStore(${JSON.stringify(directory)}, { create: true });
     process.stdout.write(JSON.stringify(await store.read(['a'])));`;
   const child = spawn(process.execPath, ['--input-type=module', '-e', program], {

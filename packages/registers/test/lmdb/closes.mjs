@@ -1,6 +1,6 @@
 /** Opens DIRECTORY, swaps once, and ends as HOW says: after `close`, without it, by `process.exit` or by `throw`. */
 import { writeSync } from 'node:fs';
-import { lmdbRegisterStore } from '../../dist/index.js';
+import { lmdbRegisterStore } from '../../dist/linked/index.js';
 
 const [, , directory, how, timeoutMs] = process.argv;
 try {

@@ -1,5 +1,5 @@
 /** Swaps in DIRECTORY, and ends in the middle of it: by `exit` or by `throw`, with the code 7. */
-import { lmdbRegisterStore } from '../../dist/index.js';
+import { lmdbRegisterStore } from '../../dist/linked/index.js';
 
 const [, , directory, how] = process.argv;
 const store = await lmdbRegisterStore(directory, { create: true });

@@ -1,5 +1,5 @@
 /** Counts to COUNT in one register, from as many processes as are started on DIRECTORY. */
-import { lmdbRegisterStore } from '../../dist/index.js';
+import { lmdbRegisterStore } from '../../dist/linked/index.js';
 
 const [, , directory, count, writer] = process.argv;
 const store = await lmdbRegisterStore(directory, { create: true });

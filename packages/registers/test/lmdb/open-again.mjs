@@ -1,5 +1,5 @@
 /** Opens and closes the registers of DIRECTORY again and again, until it is killed. */
-import { lmdbRegisterStore } from '../../dist/index.js';
+import { lmdbRegisterStore } from '../../dist/linked/index.js';
 
 const [, , directory] = process.argv;
 for (;;) {

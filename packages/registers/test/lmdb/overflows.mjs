@@ -1,5 +1,5 @@
 /** Swaps in DIRECTORY until the file may grow no more, and prints what the store said and has. */
-import { lmdbRegisterStore } from '../../dist/index.js';
+import { lmdbRegisterStore } from '../../dist/linked/index.js';
 
 const store = await lmdbRegisterStore(process.argv[2], { create: true });
 let done = 0;

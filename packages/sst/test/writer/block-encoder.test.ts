@@ -101,7 +101,7 @@ describe('a block encoder', () => {
 
   it('is not there where no memory can be had for it, as under `ulimit -v`, and that is found out once', () => {
     const script = `
-      import { BlockEncoder } from '${new URL('../../dist/index.js', import.meta.url).href}';
+      import { BlockEncoder } from '${new URL('../../dist/linked/index.js', import.meta.url).href}';
       let asked = 0;
       WebAssembly.Memory = function () { asked += 1; throw new RangeError('could not allocate memory'); };
       const begin = () => BlockEncoder.begin({ bytes: [], keyStarts: [], keyEnds: [], valueEnds: [] }, ${JSON.stringify(OPTIONS)});
