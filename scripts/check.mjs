@@ -36,7 +36,11 @@ const STEPS = [
     about: 'compile every package',
     // What `pnpm build` does by turbo, package by package, in one process: ten compilers, each of which reads the
     // declarations of Node, the AWS SDK and the packages below once more, take two and a half times as long.
-    commands: ['node scripts/prune-dist.mjs', `pnpm compile ${PROJECTS.join(' ')}`],
+    commands: [
+      'node scripts/prune-dist.mjs',
+      `pnpm exec tsc -b ${PROJECTS.join(' ')}`,
+      'node scripts/link.mjs',
+    ],
     after: [],
   },
   {

@@ -9,22 +9,38 @@
  * Invariants:
  * - Only types and comments are left out. Other packages are imported, never copied: there is one of each in a thread.
  * - Every module is in one file, so that the entries of a package share its classes and its state.
+ * - A file is replaced in one step, and only if it has changed: processes that start meanwhile find all of them.
  *
- *     node scripts/link.mjs [name …]          default: every package whose exports are linked
+ *     node scripts/link.mjs [name …]          default: every library that was compiled
  */
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 
-const PACKAGES = join(dirname(fileURLToPath(import.meta.url)), '..', 'packages');
+const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
+const PACKAGES = join(ROOT, 'packages');
 const LINKED = /^\.\/dist\/linked\/(.+)\.js$/;
+/** What stands in for syntax that is newer than the target: the linker has it, users do not. */
+const HELPERS = '@oxc-project/runtime/';
+
+const OPTIONS = {
+  cwd: ROOT,
+  platform: 'neutral',
+  transform: { target: readJson(join(ROOT, 'tsconfig.base.json')).compilerOptions.target },
+  treeshake: false,
+  optimization: { inlineConst: false },
+  write: false,
+  // What it warns of, such as a name that nobody exports, would show only when the code runs.
+  onLog: (level, log, handle) => handle(level === 'warn' ? 'error' : level, log),
+};
 
 const wanted = process.argv.slice(2);
-for (const name of wanted.length > 0 ? wanted : readdirSync(PACKAGES)) await link(join(PACKAGES, name));
+const compiled = readdirSync(PACKAGES).filter((name) => existsSync(join(PACKAGES, name, 'dist')));
+for (const name of wanted.length > 0 ? wanted : compiled) await link(join(PACKAGES, name));
 
 async function link(folder) {
-  const { exports } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const { exports } = readJson(join(folder, 'package.json'));
   const exported = Object.values(exports).flatMap((target) => LINKED.exec(target.default)?.[1] ?? []);
   if (exported.length === 0) return;
   const source = join(folder, 'src');
@@ -33,32 +49,40 @@ async function link(folder) {
       .filter((file) => file.endsWith(end))
       .map((file) => join(source, file));
   const dir = join(folder, 'dist', 'linked');
-  rmSync(dir, { recursive: true, force: true });
-  const common = {
-    platform: 'neutral',
-    treeshake: false,
-    optimization: { inlineConst: false },
-    onLog: refuseWarning,
-  };
   const output = { dir, sourcemap: true, sourcemapExcludeSources: true, comments: false, minify: false };
-  await build({
-    ...common,
+  const modules = {
     input: [...exported.map((name) => join(source, `${name}.ts`)), ...ending('-worker.ts')],
-    external: (id) => !id.startsWith('.') && !isAbsolute(id),
+    external: (id) => !id.startsWith('.') && !isAbsolute(id) && !id.startsWith(HELPERS),
     output: { ...output, format: 'esm', chunkFileNames: 'shared-[name].js' },
-  });
-  for (const input of ending('.cts')) {
-    const paths = (id) => `./${basename(id, '.ts')}.js`;
-    await build({
-      ...common,
-      input,
-      external: (id) => id !== input,
-      output: { ...output, format: 'cjs', entryFileNames: '[name].cjs', paths },
-    });
-  }
+  };
+  const paths = (id) => `./${basename(id, '.ts')}.js`;
+  const scripts = ending('.cts').map((input) => ({
+    input,
+    external: (id) => id !== input,
+    output: { ...output, format: 'cjs', entryFileNames: '[name].cjs', paths },
+  }));
+  const built = await Promise.all([modules, ...scripts].map((own) => build({ ...OPTIONS, ...own })));
+  replaceAll(
+    dir,
+    built.flatMap((one) => one.output),
+  );
 }
 
-/** What the linker warns of, such as a name that nobody exports, would show only when the code runs. */
-function refuseWarning(level, log, handle) {
-  handle(level === 'warn' ? 'error' : level, log);
+/** Makes `files` all that is in `dir`. */
+function replaceAll(dir, files) {
+  mkdirSync(dir, { recursive: true });
+  const left = readdirSync(dir).filter((name) => !files.some(({ fileName }) => fileName === name));
+  for (const { fileName, code, source } of files) {
+    const path = join(dir, fileName);
+    const text = code ?? source;
+    if (existsSync(path) && readFileSync(path, 'utf8') === text) continue;
+    const temporary = join(dir, '..', `${fileName}.${process.pid}`);
+    writeFileSync(temporary, text);
+    renameSync(temporary, path);
+  }
+  for (const name of left) rmSync(join(dir, name), { force: true });
+}
+
+function readJson(path) {
+  return JSON.parse(readFileSync(path, 'utf8'));
 }

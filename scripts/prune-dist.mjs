@@ -1,7 +1,7 @@
 /**
  * Removes what the compiler left behind: output in `packages/*` `/dist` whose source file is gone.
  *
- * `tsc -b` never deletes, so a renamed module would stay importable and would be published. `dist/linked` is made anew every time.
+ * `tsc -b` never deletes, so a renamed module would stay importable and would be published. `link.mjs` sees to `dist/linked`.
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
