@@ -1,6 +1,7 @@
 /** A few runs of the simulation of the commit protocol; `pnpm sim:commit` runs thousands. */
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { systemClock } from '@clortho/base';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MUTANTS } from '../sim/commit/mutants.ts';
 import { mutatedFiles } from '../sim/commit/mutated-copy.ts';
 import { runSeed } from '../sim/commit/run-seed.ts';
@@ -17,6 +18,18 @@ describe('the commit protocol under faults', () => {
       expect(problems).toEqual([]);
     },
   );
+});
+
+it('a seed is the same run on a machine that is fast and on one that is slow', async () => {
+  const monotonic = vi.spyOn(systemClock, 'monotonic');
+  onTestFinished(() => monotonic.mockRestore());
+  for (const seed of [1, 12, 31]) {
+    let ms = 0;
+    monotonic.mockImplementation(() => ms);
+    const fast = await runSeed(seed);
+    monotonic.mockImplementation(() => (ms += 1000));
+    expect(await runSeed(seed)).toEqual(fast);
+  }
 });
 
 it.each(MUTANTS)('the code has one place for each edit of: $name', (mutant) => {

@@ -183,8 +183,8 @@ export class Compactor {
     const mergesPerThread = Math.ceil((tuning.jobs ?? JOBS_MAX) / threads);
     this.#pool = threads === 0 ? undefined : compactionPool({ threads, mergesPerThread });
     const pool = this.#pool;
-    const run: MergeRunner =
-      pool === undefined ? executeMerge : (job, io, options) => pool.run(job, io, options);
+    const run: MergeRunner = (job, io, options) =>
+      pool?.run(job, io, options) ?? executeMerge(job, io, { ...options, clock: this.#clock });
     const rate = new ByteRate(this.#clock, tuning.bytesPerSecond);
     this.#job = { manifest, keeper, tables, run, rate, tuning };
   }
