@@ -1,6 +1,6 @@
 /**
  * Links the modules of a library into one file for each way into it. Node takes a millisecond to find, read and compile a module: as
- * 400 of them the engine took four times as long to import, and so did every thread of it to start (decision 56).
+ * 400 of them the engine took four times as long to import, and the thread that merges three times (decision 56).
  *
  *     src/NAME.ts           where `exports` names it ─┐
  *     src/…/NAME-worker.ts  where a thread begins ────┼──▶ dist/linked/NAME.js, and shared-*.js for what several of them need
