@@ -48,6 +48,7 @@ export {
 export { LatencyHistogram, type LatencySummary } from './latency-histogram.ts';
 export { type Limiter, limiter } from './limiter.ts';
 export { pooledCopy } from './pooled-copy.ts';
+export { isPortableKey, isPortableText, notPortable } from './portable.ts';
 export { type Random, randomBelow, randomFraction, seededRandom, systemRandom } from './random.ts';
 export { isBytes, isDate, isError } from './realms.ts';
 export { type Renewable, type RenewableOptions, renewable } from './renewable.ts';

@@ -260,12 +260,20 @@ describe('a merge family', () => {
       { merge: named({ version: 1.1 }) },
       { merge: named({ version: undefined }) },
       { merge: named({ name: '' }) },
+      { merge: named({ name: 'half\ud800' }) },
       { forgetTimestamps: 'yes' as unknown as boolean },
     ];
     for (const options of bad)
       expect(await codeOf(() => store.createFamily('f', options))).toBe('CLORTHO_INVALID');
     await store.close();
     await (await open('memory:', { ...quiet, ...backends })).close();
+  });
+
+  it('is refused if its name would be another at the next open, which would find it empty', async () => {
+    const families = { [`\ufeff${'f'.repeat(70)}`]: {} };
+    await expect(open('memory:', { ...quiet, families })).rejects.toThrow(
+      /U\+FEFF at its start: given="\\ufefff/,
+    );
   });
 
   it('keeps the operator that one of two calls at once brings', async () => {

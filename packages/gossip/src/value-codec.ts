@@ -1,5 +1,5 @@
 /** Values of users: MessagePack, made and read at the edge; in between they are bytes. */
-import { ClorthoError, isBytes } from '@clortho/base';
+import { ClorthoError, isBytes, isPortableKey, isPortableText } from '@clortho/base';
 import { Packr } from 'msgpackr';
 import { DEPTH_MAX, isMessagePack } from './item/message-pack.ts';
 
@@ -18,7 +18,8 @@ const packr = new Packr({ useRecords: false, variableMapSize: true, int64AsType:
 /**
  * Returns the bytes of a value, owned by the caller.
  *
- * @throws {ClorthoError} `CLORTHO_INVALID` if it is none: a date, a bigint, half a character, nested too deeply.
+ * @throws {ClorthoError} `CLORTHO_INVALID` if it is none: a date, a bigint, half a character, a string that
+ *   begins with U+FEFF, nested too deeply.
  */
 export function encodeValue(value: GossipValue): Uint8Array {
   if (!isPlain(value, 0))
@@ -53,14 +54,9 @@ function isPlain(value: unknown, depth: number): boolean {
   if (depth > DEPTH_MAX) return false;
   if (value === null || isBytes(value)) return true;
   if (Array.isArray(value)) return value.every((one) => isPlain(one, depth + 1));
-  if (typeof value === 'string') return value.isWellFormed();
+  if (typeof value === 'string') return isPortableText(value);
   if (typeof value !== 'object') return typeof value === 'boolean' || typeof value === 'number';
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== null && prototype !== Object.prototype) return false;
-  return Object.entries(value).every(([key, one]) => isPlainKey(key) && isPlain(one, depth + 1));
-}
-
-/** The decoder gives another name to what would set a prototype. */
-function isPlainKey(key: string): boolean {
-  return key.isWellFormed() && key !== '__proto__';
+  return Object.entries(value).every(([key, one]) => isPortableKey(key) && isPlain(one, depth + 1));
 }

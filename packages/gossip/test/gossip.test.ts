@@ -324,6 +324,9 @@ describe('keys', () => {
     ['nothing', 'key', undefined],
     ['half a character', 'key', 'a\ud800'],
     ['a property named with half a character', 'key', { '\udfff': 1 }],
+    ['a key behind a byte order mark', '\ufeffkey', 1],
+    ['text behind a byte order mark', 'key', ['\ufefftext']],
+    ['a property named behind a byte order mark', 'key', { '\ufeffname': 1 }],
     ['a property that would set a prototype', 'key', JSON.parse('{"__proto__":1}')],
     ['a deep value', 'key', JSON.parse('['.repeat(50) + ']'.repeat(50))],
   ])('are refused: %s', async (_, key, value) => {

@@ -130,18 +130,21 @@ describe('a resource is free', () => {
 });
 
 describe('what one process says or writes', () => {
-  it.each([{ weight: 2 as unknown as string }, { note: 'n'.repeat(20_000) }])(
-    'is refused where others could not read it: %#',
-    async (attributes) => {
-      const world = simulated();
-      await expect(world.start('a', { attributes })).rejects.toThrow(code('CLORTHO_INVALID'));
-      const a = await world.start('a');
-      expect(() => a.announce(attributes)).toThrow(code('CLORTHO_INVALID'));
-      await world.clock.advance(1000);
-      expect(a.valid).toBe(true);
-      await world.pass(a.close());
-    },
-  );
+  it.each<Record<string, string>>([
+    { weight: 2 as unknown as string },
+    { note: 'n'.repeat(20_000) },
+    { note: '\ufefftext' },
+    { 'half\ud83d': '\ude00of a character each' },
+    { ['__proto__']: 'text' },
+  ])('is refused where others could not read it: %#', async (attributes) => {
+    const world = simulated();
+    await expect(world.start('a', { attributes })).rejects.toThrow(code('CLORTHO_INVALID'));
+    const a = await world.start('a');
+    expect(() => a.announce(attributes)).toThrow(code('CLORTHO_INVALID'));
+    await world.clock.advance(1000);
+    expect(a.valid).toBe(true);
+    await world.pass(a.close());
+  });
 
   it('stops no assigner of another one, and no session that has it among its debts', async () => {
     const world = simulated();

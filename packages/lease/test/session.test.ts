@@ -324,6 +324,7 @@ describe('a session', () => {
     { pollMs: -1 },
     { name: '' },
     { name: 'x'.repeat(257) },
+    { name: '\ufeffx' },
   ])('refuses %j', async (options) => {
     const times = { durationMs: 1000, renewMs: 300, guardMs: 100 };
     await expect(

@@ -1,11 +1,30 @@
+import { createRequire } from 'node:module';
+import { isPortableKey, isPortableText } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeRecord, encodeRecord, type RecordKind } from '../src/record.ts';
+import { decodeRecord, encodeBody, encodeRecord, type RecordKind } from '../src/record.ts';
 import { codeOf, expectDamageRefused, sealed } from './support/damage.ts';
 
 const kind: RecordKind = { magic: 'CLxx', version: 3, name: 'example' };
 
+/** A build of the decoder that never takes the native module, as on a machine that has none. */
+const withoutNative = createRequire(import.meta.url)('msgpackr/unpack-no-eval') as {
+  unpack(bytes: Uint8Array): unknown;
+};
+
 describe('record', () => {
+  it('returns portable strings as they were, whether the decoder has its native module or not', () => {
+    const parts = ['\ufeff', '\ufffd', '\ud83d', '\ude00', '\0', 'é', '__proto__', 'long'.repeat(17)];
+    fc.assert(
+      fc.property(fc.string({ unit: fc.constantFrom(...parts), maxLength: 4 }), (text) => {
+        const body = [isPortableText(text) ? text : '', isPortableKey(text) ? { [text]: 1 } : {}];
+        expect(decodeRecord(kind, encodeRecord(kind, body), 'here')).toEqual(body);
+        expect(withoutNative.unpack(encodeBody(body))).toEqual(body);
+      }),
+      { examples: [[`\ufeff${'long'.repeat(17)}`], ['__proto__'], ['\ud83d']] },
+    );
+  });
+
   it('returns what was encoded, wherever the bytes lie', () => {
     const body = fc.array(fc.oneof(fc.maxSafeNat(), fc.string(), fc.boolean(), fc.constant(null)));
     fc.assert(

@@ -5,7 +5,7 @@
  * - A function is bound only if its name and version are the remembered ones.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { ClorthoError, encodeUtf8 } from '@clortho/base';
+import { ClorthoError, isPortableKey, isPortableText, notPortable } from '@clortho/base';
 import {
   absoluteReference,
   type CollectorReference,
@@ -79,7 +79,7 @@ export async function newFamilyRecord(
       `a family name has 1 to 255 characters: name=${JSON.stringify(name)}`,
     );
   }
-  encodeUtf8(name);
+  if (!isPortableText(name)) throw notPortable('the name of a family', name);
   const kind = oneOf(options.kind ?? 'kv', FAMILY_KINDS, 'kind');
   const codec = oneOf(options.codec ?? 'lz4', CODECS, 'codec');
   const { operator, filter, collectors } = await loadFunctions(options);
@@ -202,6 +202,7 @@ function contradiction(
 function namedVersion({ name, version }: NamedVersion, what: string): NamedVersion {
   if (typeof name !== 'string' || name === '')
     throw new ClorthoError('CLORTHO_INVALID', `${what} needs a name, to be known by at the next open`);
+  if (!isPortableKey(name)) throw notPortable(`the name of ${what}`, name);
   return { name, version: whole(version, `the version of ${what}`) };
 }
 

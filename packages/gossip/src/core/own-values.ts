@@ -9,7 +9,7 @@
  * - A published change has the next version; the member itself reads its last change, published or not.
  * - Tombstones are forgotten when they are old, all up to a version, and the mark of that never goes back.
  */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isPortableText, notPortable } from '@clortho/base';
 import type { Entry } from '../item/item.ts';
 import { valueItem } from '../item/item-codec.ts';
 import {
@@ -52,6 +52,7 @@ export class OwnValues {
    * @throws {ClorthoError} `CLORTHO_INVALID` if key, value or the sum of all are too large.
    */
   change(key: string, value: Uint8Array | undefined, valueClass: ValueClass): void {
+    if (!isPortableText(key)) throw notPortable('a key', key);
     const { length } = key;
     if (!isKey(key)) throw new ClorthoError('CLORTHO_INVALID', `a key is 1 to 128 bytes: length=${length}`);
     if (value !== undefined && value.length > VALUE_BYTES_MAX)

@@ -1,4 +1,5 @@
 /** How large things may be: what is beyond is refused where it is made, and dropped where it arrives. */
+import { isPortableText } from '@clortho/base';
 
 /** The longest name of a member, in UTF-8 bytes. */
 const NAME_BYTES_MAX = 64;
@@ -47,7 +48,6 @@ export function isAddress(value: unknown): value is string {
 }
 
 function isText(value: unknown, bytesMax: number): value is string {
-  if (typeof value !== 'string' || value.length === 0 || value.length > bytesMax || !value.isWellFormed())
-    return false;
+  if (!isPortableText(value) || value.length === 0 || value.length > bytesMax) return false;
   return value.length * 3 <= bytesMax || Buffer.byteLength(value) <= bytesMax;
 }

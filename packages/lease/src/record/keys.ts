@@ -5,7 +5,7 @@
  *     lease/resource/RESOURCE       one per thing that can be leased
  *     lease/plan/GROUP/NAME         what the assigner of a group wants a session to hold
  */
-import { ClorthoError, encodeUtf8 } from '@clortho/base';
+import { ClorthoError, encodeUtf8, isPortableText, notPortable } from '@clortho/base';
 
 /** All session registers begin with this. */
 export const SESSION_PREFIX = 'lease/session/';
@@ -49,6 +49,7 @@ export function checkedResource(resource: string): string {
 }
 
 function checked(what: string, text: string, bytesMax: number): string {
+  if (!isPortableText(text)) throw notPortable(`a ${what}`, text);
   const bytes = encodeUtf8(text).length;
   if (bytes >= 1 && bytes <= bytesMax) return text;
   throw new ClorthoError('CLORTHO_INVALID', `a ${what} has 1 to ${bytesMax} bytes: bytes=${bytes}`);

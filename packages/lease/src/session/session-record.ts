@@ -11,7 +11,7 @@
  *   knows that the generations below cannot be valid any more: the session itself, or someone who waited.
  * - `beat` grows with every renewal and with nothing else: a change by others is no sign of life.
  */
-import { ClorthoError, encodeUtf8 } from '@clortho/base';
+import { ClorthoError, encodeUtf8, isPortableKey, isPortableText, notPortable } from '@clortho/base';
 import { integer, listOf, oneOf, readFields, text, textMap, tuple } from '../record/fields.ts';
 import { decodeRecord, encodeRecord, type RecordKind } from '../record/record.ts';
 
@@ -66,9 +66,9 @@ const ATTRIBUTE_BYTES_MAX = 16_384;
 /** Returns a copy of what a session can say of itself. @throws {ClorthoError} `CLORTHO_INVALID`. */
 export function checkedAttributes(attributes: SessionRecord['attributes']): SessionRecord['attributes'] {
   const copy = { ...attributes };
-  const wrong = Object.entries(copy).find((entry) => !entry.every((one) => text(one)));
-  if (wrong !== undefined || !textMap(copy)) {
-    throw new ClorthoError('CLORTHO_INVALID', `an attribute is a string: attribute=${wrong?.[0] ?? ''}`);
+  for (const [name, value] of Object.entries(copy)) {
+    if (!isPortableKey(name)) throw notPortable('the name of an attribute', name);
+    if (!isPortableText(value)) throw notPortable(`the attribute ${name}`, value);
   }
   const bytes = encodeUtf8(Object.entries(copy).flat().join('')).length;
   if (bytes <= ATTRIBUTE_BYTES_MAX) return copy;

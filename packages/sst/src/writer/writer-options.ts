@@ -1,5 +1,5 @@
 /** The options of a writer, and their checks. */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, isPortableKey, notPortable } from '@clortho/base';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { Codec, CodecName } from '../codec/codec.ts';
 import { codecByName } from '../codec/registry.ts';
@@ -66,11 +66,13 @@ export function resolveWriterOptions(options: SstWriterOptions): ResolvedWriterO
     throw new ClorthoError('CLORTHO_INVALID', `salt is not an unsigned 32-bit number: salt=${salt}`);
   }
   for (const { name, version } of collectors) {
-    if (typeof name === 'string' && typeof version === 'number') continue;
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `a collector has a name and a version: name=${name} version=${version}`,
-    );
+    if (typeof name !== 'string' || typeof version !== 'number') {
+      throw new ClorthoError(
+        'CLORTHO_INVALID',
+        `a collector has a name and a version: name=${name} version=${version}`,
+      );
+    }
+    if (!isPortableKey(name)) throw notPortable('the name of a collector', name);
   }
   const names = new Set(collectors.map((collector) => collector.name));
   if (names.size !== collectors.length || names.size > COLLECTORS_MAX) {
