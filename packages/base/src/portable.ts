@@ -16,17 +16,21 @@ export function isPortableText(value: unknown): value is string {
   return typeof value === 'string' && value.isWellFormed() && value.charCodeAt(0) !== BYTE_ORDER_MARK;
 }
 
-/** Tells the same of the key of a map, where the decoder also renames what would set a prototype. */
+/**
+ * Tells the same of a name that is looked up in a plain object, where `constructor` is found although nobody put it
+ * there, and `__proto__` cannot be put.
+ */
 export function isPortableKey(value: unknown): value is string {
-  return isPortableText(value) && value !== '__proto__';
+  return isPortableText(value) && !(value in Object.prototype);
 }
 
-/** Returns the `CLORTHO_INVALID` for a string that is not portable; `what` it is for: `the name of a family`. */
-export function notPortable(what: string, text: unknown): ClorthoError {
-  const shown = JSON.stringify(String(text).slice(0, SHOWN_LENGTH)).replaceAll('\ufeff', '\\ufeff');
-  const reason =
-    text === '__proto__'
-      ? 'cannot be __proto__'
-      : 'is a string without lone surrogates, and without U+FEFF at its start';
+/** Returns the `CLORTHO_INVALID` for what is not portable; `what` it is for: `the name of a family`. */
+export function notPortable(what: string, value: unknown): ClorthoError {
+  if (typeof value !== 'string')
+    return new ClorthoError('CLORTHO_INVALID', `${what} is a string: type=${typeof value}`);
+  const shown = JSON.stringify(value.slice(0, SHOWN_LENGTH)).replaceAll('\ufeff', '\\ufeff');
+  const reason = isPortableText(value)
+    ? 'is a property of every object, choose another'
+    : 'has a lone surrogate, or begins with U+FEFF';
   return new ClorthoError('CLORTHO_INVALID', `${what} ${reason}: given=${shown}`);
 }

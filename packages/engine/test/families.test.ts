@@ -256,10 +256,15 @@ describe('a merge family', () => {
     const backends = newBackends();
     const store = await open('memory:', { ...quiet, ...backends });
     const named = (more: object): MergeOperator => ({ ...longest, ...more });
+    const extremes = (name: string) =>
+      ({ type: 'minMax', name, column: { type: 'uint8', offset: 0 } }) as const;
     const bad = [
       { merge: named({ version: 1.1 }) },
       { merge: named({ version: undefined }) },
       { merge: named({ name: '' }) },
+      { statistics: [extremes('twice'), extremes('twice')] },
+      // Where a file has none of this name, a scan would find a function instead, and pass over its rows.
+      { statistics: [extremes('constructor')] },
       { merge: named({ name: 'half\ud800' }) },
       { forgetTimestamps: 'yes' as unknown as boolean },
     ];
@@ -271,9 +276,16 @@ describe('a merge family', () => {
 
   it('is refused if its name would be another at the next open, which would find it empty', async () => {
     const families = { [`\ufeff${'f'.repeat(70)}`]: {} };
-    await expect(open('memory:', { ...quiet, families })).rejects.toThrow(
-      /U\+FEFF at its start: given="\\ufefff/,
-    );
+    await expect(open('memory:', { ...quiet, families })).rejects.toThrow(/U\+FEFF: given="\\ufefff/);
+  });
+
+  it('named __proto__ lends its options to no other', async () => {
+    const store = await open('memory:', quiet);
+    await store.createFamily('__proto__', { merge: longest });
+    await store.createFamily('merge');
+    await store.family('merge').put('k', 'v');
+    expect(text(await store.get('k', { family: 'merge' }))).toBe('v');
+    await store.close();
   });
 
   it('keeps the operator that one of two calls at once brings', async () => {

@@ -1,5 +1,13 @@
 /** What a membership is opened with, checked and completed. */
-import { type Clock, ClorthoError, type Random, systemClock, systemRandom } from '@clortho/base';
+import {
+  type Clock,
+  ClorthoError,
+  isPortableText,
+  notPortable,
+  type Random,
+  systemClock,
+  systemRandom,
+} from '@clortho/base';
 import { TUNING, type Tuning } from './core/tuning.ts';
 import { GEN_MAX, isAddress, isName } from './item/limits.ts';
 import { isSeeds, type Seeds } from './seeds.ts';
@@ -75,6 +83,8 @@ export function completeOptions(options: GossipOptions): CompleteOptions {
     typeof cluster === 'string' && cluster.length > 0 && cluster.length <= CLUSTER_CHARS_MAX,
     'a cluster has a name of 1 to 256 characters',
   );
+  if (!isPortableText(cluster)) throw notPortable('the name of a cluster', cluster);
+  if (!isPortableText(name)) throw notPortable('the name of a member', name);
   check(isName(name), 'a member has a name of 1 to 64 bytes');
   check(advertise === undefined || isAddress(advertise), 'advertise is host:port');
   check(

@@ -1,5 +1,5 @@
 /** Values of users: MessagePack, made and read at the edge; in between they are bytes. */
-import { ClorthoError, isBytes, isPortableKey, isPortableText } from '@clortho/base';
+import { ClorthoError, isBytes, isPortableText } from '@clortho/base';
 import { Packr } from 'msgpackr';
 import { DEPTH_MAX, isMessagePack } from './item/message-pack.ts';
 
@@ -13,7 +13,12 @@ export type GossipValue =
   | readonly GossipValue[]
   | { readonly [key: string]: GossipValue };
 
-const packr = new Packr({ useRecords: false, variableMapSize: true, int64AsType: 'number' });
+const packr = new Packr({
+  useRecords: false,
+  useToJSON: false,
+  variableMapSize: true,
+  int64AsType: 'number',
+});
 
 /**
  * Returns the bytes of a value, owned by the caller.
@@ -22,16 +27,14 @@ const packr = new Packr({ useRecords: false, variableMapSize: true, int64AsType:
  *   begins with U+FEFF, nested too deeply.
  */
 export function encodeValue(value: GossipValue): Uint8Array {
-  if (!isPlain(value, 0))
-    throw new ClorthoError('CLORTHO_INVALID', `a value has parts that do not travel: type=${typeof value}`);
+  if (!isPlain(value, 0)) throw doesNotTravel(value);
   let bytes: Uint8Array;
   try {
     bytes = new Uint8Array(packr.pack(value));
   } catch (cause) {
     throw new ClorthoError('CLORTHO_INVALID', 'a value cannot be encoded', { cause });
   }
-  if (!isMessagePack(bytes))
-    throw new ClorthoError('CLORTHO_INVALID', `a value has parts that do not travel: type=${typeof value}`);
+  if (!isMessagePack(bytes)) throw doesNotTravel(value);
   return bytes;
 }
 
@@ -58,5 +61,17 @@ function isPlain(value: unknown, depth: number): boolean {
   if (typeof value !== 'object') return typeof value === 'boolean' || typeof value === 'number';
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== null && prototype !== Object.prototype) return false;
-  return Object.entries(value).every(([key, one]) => isPortableKey(key) && isPlain(one, depth + 1));
+  return Object.entries(value).every(([key, one]) => isPlainKey(key) && isPlain(one, depth + 1));
+}
+
+/** The decoder gives another name to what would set a prototype. */
+function isPlainKey(key: string): boolean {
+  return isPortableText(key) && key !== '__proto__';
+}
+
+function doesNotTravel(value: unknown): ClorthoError {
+  return new ClorthoError(
+    'CLORTHO_INVALID',
+    `a value has parts that do not travel (what is no plain data, a lone surrogate, U+FEFF at the start of a string): type=${typeof value}`,
+  );
 }

@@ -334,6 +334,13 @@ describe('keys', () => {
     expect(() => a.set(key, value as never)).toThrow(coded('CLORTHO_INVALID'));
   });
 
+  it('may have properties with the names of methods', async () => {
+    const a = await members.join('a');
+    const value = { constructor: 'text', toJSON: 'no function' };
+    a.set('key', value);
+    expect(Object.entries(a.get('a', 'key') as object)).toEqual(Object.entries(value));
+  });
+
   it('that take seconds to arrive are fetched once by each member', async () => {
     let fetched = 0;
     const slow = (address: string): GossipOptions['transport'] => {
@@ -467,6 +474,8 @@ describe('keys of encryption', () => {
 describe('joining', () => {
   it.each([
     ['no cluster', { cluster: '' }],
+    ['a cluster named with half a character', { cluster: 'c\ud800' }],
+    ['a name behind a byte order mark', { name: '\ufeffa' }],
     ['a long name', { name: 'n'.repeat(65) }],
     ['no keyring', { keyring: undefined }],
     ['a short key', { keyring: [new Uint8Array(5)] }],

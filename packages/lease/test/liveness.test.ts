@@ -136,6 +136,7 @@ describe('what one process says or writes', () => {
     { note: '\ufefftext' },
     { 'half\ud83d': '\ude00of a character each' },
     { ['__proto__']: 'text' },
+    { constructor: 'beside', toJSON: 'which would be called' },
   ])('is refused where others could not read it: %#', async (attributes) => {
     const world = simulated();
     await expect(world.start('a', { attributes })).rejects.toThrow(code('CLORTHO_INVALID'));

@@ -7,7 +7,14 @@
  * Invariants:
  * - A decoded head covers each of its versions once: by a segment or by an edit of its tail.
  */
-import { ClorthoError, invariant, isClorthoError, isPortableKey, notPortable } from '@clortho/base';
+import {
+  ClorthoError,
+  invariant,
+  isClorthoError,
+  isPortableKey,
+  isPortableText,
+  notPortable,
+} from '@clortho/base';
 import type { Edit } from './edit.ts';
 import { FieldReader } from './fields.ts';
 import type { FileEntry, FileReference, Tier } from './file-entry.ts';
@@ -48,6 +55,7 @@ export function checkReadable(head: Head, edit: Edit): void {
     if (!isClorthoError(cause, 'CLORTHO_CORRUPT')) throw cause;
     throw new ClorthoError('CLORTHO_INVALID', `nobody could read it: ${cause.message}`, { cause });
   }
+  if (!isPortableText(edit.token)) throw notPortable('a token', edit.token);
   for (const { statistics } of edit.added)
     for (const name in statistics)
       if (!isPortableKey(name)) throw notPortable('the name of statistics', name);

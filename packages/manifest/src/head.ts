@@ -7,7 +7,7 @@
  * - `upper`, `floor`, `gcFloor`, `epoch` and every horizon never go back; a horizon is at most max(upper, floor).
  * - Commit timestamps strictly increase and lie above the floor.
  */
-import { ID_MIN, invariant } from '@clortho/base';
+import { ID_MIN, invariant, isPortableText, notPortable } from '@clortho/base';
 import type { Edit } from './edit.ts';
 import type { SegmentReference } from './segment.ts';
 
@@ -38,8 +38,14 @@ export interface Head {
 /** What a change sets besides its edit, whose timestamp sets `upper`. */
 export type HeadPatch = Partial<Pick<Head, 'epoch' | 'floor' | 'horizons' | 'gcFloor' | 'state'>>;
 
-/** Returns the head of a shard that was just created; `token` names the creation. */
+/**
+ * Returns the head of a shard that was just created; `token` names the creation.
+ *
+ * @throws {ClorthoError} `CLORTHO_INVALID` if one of the names would come back as another.
+ */
 export function initialHead(store: string, shard: number, token: string): Head {
+  if (!isPortableText(store)) throw notPortable('the name of a store', store);
+  if (!isPortableText(token)) throw notPortable('a token', token);
   return {
     store,
     shard,

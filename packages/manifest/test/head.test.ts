@@ -22,6 +22,11 @@ describe('head', () => {
     expect(horizonOf(created, 5)).toBe(0);
   });
 
+  it('is not begun under names that would come back as others', () => {
+    expect(() => initialHead('\ufeffstore', 3, 'created')).toThrow(/the name of a store .* U\+FEFF/);
+    expect(() => initialHead(STORE, 3, 'half\ud800')).toThrow(/a token has a lone surrogate/);
+  });
+
   it('adds one version and one edit with every change, and remembers who made it', () => {
     const changes = fc.array(fc.oneof(fc.constant('commit'), fc.constant('close'), fc.constant('gc')));
     fc.assert(

@@ -36,6 +36,7 @@ describe('preparing a change', () => {
     ['a fraction of a timestamp', { timestamp: 1.5 }, {}, {}],
     ['statistics that are no bytes', {}, { statistics: { count: 2 } }, {}],
     ['statistics under half a character', {}, { statistics: { '\ud800': Uint8Array.of(1) } }, {}],
+    ['a token that would come back as another', { token: '\ufefftoken' }, {}, {}],
     ['a file without blocks', {}, { blocks: undefined }, {}],
     ['a family by its name', {}, { family: 'users' }, {}],
     ['a horizon of a name', {}, {}, { horizons: { users: 0 } }],

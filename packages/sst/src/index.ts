@@ -7,6 +7,7 @@ export { WorkMemory } from './block/work-memory.ts';
 export type { Codec, CodecName } from './codec/codec.ts';
 export { codecByName, codecNames } from './codec/registry.ts';
 export { type BloomOptions, bloom, type ValueSet } from './collector/bloom.ts';
+export { checkCollectors } from './collector/check-collectors.ts';
 export type { Collector, CollectorDefinition, MayMatch, Statistics } from './collector/collector.ts';
 export type { BytesColumn, Column, NumberType } from './collector/column.ts';
 export { type CountByOptions, type Counts, countBy } from './collector/count-by.ts';

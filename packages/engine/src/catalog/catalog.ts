@@ -26,7 +26,7 @@ export class Catalog {
   readonly #registers: RegisterStore;
   readonly #at: string;
   readonly #store: string;
-  readonly #options: Record<string, FamilyOptions>;
+  readonly #options: Map<string, FamilyOptions>;
   readonly #binding = limiter(1);
   readonly #byName = new Map<string, Family>();
   readonly #byNumber = new Map<number, Family>();
@@ -47,7 +47,7 @@ export class Catalog {
     this.#registers = registers;
     this.#at = at;
     this.#store = store;
-    this.#options = { ...options };
+    this.#options = new Map(Object.entries(options));
   }
 
   /** All families, by number. */
@@ -150,7 +150,7 @@ export class Catalog {
   async #takeIn(record: StoreRecord): Promise<void> {
     for (const family of record.families) {
       if (this.#byNumber.has(family.number)) continue;
-      const bound = await bindFamily(family, this.#options[family.name]);
+      const bound = await bindFamily(family, this.#options.get(family.name));
       // Whoever took it in meanwhile may have brought more for it.
       if (!this.#byNumber.has(family.number)) this.#add(bound);
     }
@@ -160,9 +160,9 @@ export class Catalog {
   #rebind({ record }: Family, options: FamilyOptions): Promise<void> {
     return this.#binding.run(async () => {
       const given = Object.entries(options).filter(([, value]) => value !== undefined);
-      const all: FamilyOptions = { ...this.#options[record.name], ...Object.fromEntries(given) };
+      const all: FamilyOptions = { ...this.#options.get(record.name), ...Object.fromEntries(given) };
       const family = await bindFamily(record, all);
-      this.#options[record.name] = all;
+      this.#options.set(record.name, all);
       this.#add(family);
     });
   }

@@ -5,7 +5,7 @@
  * - A function is bound only if its name and version are the remembered ones.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { ClorthoError, isPortableKey, isPortableText, notPortable } from '@clortho/base';
+import { ClorthoError, isPortableText, notPortable } from '@clortho/base';
 import {
   absoluteReference,
   type CollectorReference,
@@ -19,7 +19,7 @@ import {
   type RowFilter,
   type VersionRules,
 } from '@clortho/compaction';
-import { type CollectorDefinition, codecByName } from '@clortho/sst';
+import { type CollectorDefinition, checkCollectors, codecByName } from '@clortho/sst';
 import { timestampOf } from '../input/time.ts';
 import type { FamilyKind, FamilyOptions, RetentionOptions } from '../options.ts';
 import {
@@ -84,6 +84,7 @@ export async function newFamilyRecord(
   const codec = oneOf(options.codec ?? 'lz4', CODECS, 'codec');
   const { operator, filter, collectors } = await loadFunctions(options);
   checkTogether(kind, options);
+  checkCollectors(collectors);
   // A handle without functions knows a built-in operator by its name alone.
   if (
     operator !== undefined &&
@@ -202,7 +203,7 @@ function contradiction(
 function namedVersion({ name, version }: NamedVersion, what: string): NamedVersion {
   if (typeof name !== 'string' || name === '')
     throw new ClorthoError('CLORTHO_INVALID', `${what} needs a name, to be known by at the next open`);
-  if (!isPortableKey(name)) throw notPortable(`the name of ${what}`, name);
+  if (!isPortableText(name)) throw notPortable(`the name of ${what}`, name);
   return { name, version: whole(version, `the version of ${what}`) };
 }
 

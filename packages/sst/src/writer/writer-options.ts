@@ -1,12 +1,13 @@
 /** The options of a writer, and their checks. */
-import { ClorthoError, isPortableKey, notPortable } from '@clortho/base';
+import { ClorthoError } from '@clortho/base';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { Codec, CodecName } from '../codec/codec.ts';
 import { codecByName } from '../codec/registry.ts';
+import { checkCollectors } from '../collector/check-collectors.ts';
 import type { CollectorDefinition } from '../collector/collector.ts';
 import type { FilterFamily, FilterOptions } from '../filter/filter.ts';
 import { filterFamily } from '../filter/registry.ts';
-import { COLLECTORS_MAX, VALUE_BYTES_MAX } from '../limits.ts';
+import { VALUE_BYTES_MAX } from '../limits.ts';
 import type { SparePieces } from './spare-pieces.ts';
 
 /** How to write a file; all optional. */
@@ -65,22 +66,7 @@ export function resolveWriterOptions(options: SstWriterOptions): ResolvedWriterO
   if (!Number.isInteger(salt) || salt < 0 || salt > 0xffff_ffff) {
     throw new ClorthoError('CLORTHO_INVALID', `salt is not an unsigned 32-bit number: salt=${salt}`);
   }
-  for (const { name, version } of collectors) {
-    if (typeof name !== 'string' || typeof version !== 'number') {
-      throw new ClorthoError(
-        'CLORTHO_INVALID',
-        `a collector has a name and a version: name=${name} version=${version}`,
-      );
-    }
-    if (!isPortableKey(name)) throw notPortable('the name of a collector', name);
-  }
-  const names = new Set(collectors.map((collector) => collector.name));
-  if (names.size !== collectors.length || names.size > COLLECTORS_MAX) {
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `collectors need distinct names, at most ${COLLECTORS_MAX}: count=${collectors.length}`,
-    );
-  }
+  checkCollectors(collectors);
   return {
     blockBytes,
     codec: codecByName(codec),

@@ -598,7 +598,9 @@ describe('the writer', () => {
     { filter: { family: 'bloom-filters', errorRate: 1 } as const },
     { filter: { family: 'ribbon' } as never },
     { collectors: [minMax('twice', () => 1), minMax('twice', () => 2)] },
-    ...['\ud800', '\ufeffname', '__proto__'].map((name) => ({ collectors: [minMax(name, () => 1)] })),
+    ...['\ud800', '\ufeffname', '__proto__', 'valueOf'].map((name) => ({
+      collectors: [minMax(name, () => 1)],
+    })),
   ])('refuses the options %o', (options) => {
     expect(() => new SstWriter(options)).toThrow(expect.objectContaining({ code: 'CLORTHO_INVALID' }));
   });
