@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { keepsRuns } from '../src/read/known-rows.ts';
 import { text } from './support/answers.ts';
-import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
+import { type Gate, hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
 const quiet: OpenOptions = {
   compaction: 'manual',
@@ -205,6 +205,43 @@ describe('what is known of rows', () => {
     await store.put('k', 'new', { timestamp: 3 });
     expect(text(await snapshot.get('k'))).toBe('old');
     expect(text(await store.get('k'))).toBe('new');
+    await snapshot.close();
+    await store.close();
+  });
+
+  it('is not what a snapshot of an emptied family shows, whose head was read anew beside a commit', async () => {
+    const backends = newBackends();
+    const gates: Partial<Record<string, Gate>> = {};
+    const registers = hookedRegisters(backends.registers, (call, [key], when) => {
+      const gate = gates[call];
+      if (gate === undefined || when === 'after' || !key?.endsWith('/head')) return undefined;
+      delete gates[call];
+      return gate.wait();
+    });
+    const store = await open('memory:', { ...quiet, ...backends, registers, families: { queue: {} } });
+    const family = 'queue';
+    await store.put('old', 'x', { family, timestamp: 1 });
+    await store.del('old', { family, timestamp: 2 });
+    await store.truncateHistory(2);
+    await store.compact();
+
+    // The tail is folded while the snapshot reads: its state comes from checkpoints, that of the commit from edits.
+    const [reading, swapping] = [newGate(), newGate()];
+    gates['read'] = reading;
+    const taking = store.snapshot();
+    await reading.reached;
+    for (let timestamp = 3; timestamp < 23; timestamp += 1) await store.put('other', 'x', { timestamp });
+    gates['swap'] = swapping;
+    const writing = store.put('other', 'x', { timestamp: 23 });
+    await swapping.reached;
+    reading.open();
+    const snapshot = await taking;
+    swapping.open();
+    await writing;
+
+    await store.put('job', 'new', { family, timestamp: 24 });
+    for (let read = 0; read < 2; read += 1) expect(await snapshot.get('job', { family })).toBeUndefined();
+    expect(text(await store.get('job', { family }))).toBe('new');
     await snapshot.close();
     await store.close();
   });

@@ -51,6 +51,18 @@ describe('a merge into base', () => {
     await store.close();
   });
 
+  it('that takes the last file of a family leaves none of its blocks', async () => {
+    const store = await open('memory:', { compaction: 'manual', time: 'external', tuning: { threads: 0 } });
+    await store.put('k', 'v'.repeat(100_000), { timestamp: 1 });
+    await store.get('k');
+    expect((await store.stats()).blockCache.bytes).toBeGreaterThan(100_000);
+    await store.del('k', { timestamp: 2 });
+    await store.truncateHistory(2);
+    await store.compact();
+    expect((await store.stats()).blockCache.bytes).toBe(0);
+    await store.close();
+  });
+
   it('that is lost leaves nothing of its own', async () => {
     const backends = newBackends();
     let isFailing = false;

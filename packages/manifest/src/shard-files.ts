@@ -5,6 +5,7 @@
  * - `delta` is ordered newest run first, then by bounds; `current` and `history` by bounds: the lower ones, then the upper ones, so that
  *   those of `current` ascend both, although long keys are cut and files may begin alike. Equal bounds are ordered by id: every way
  *   to the same files leads to the same order.
+ * - A family that loses its last file is absent, like one that never had any: edits and checkpoints lead to the same set.
  * - Files of one id in a tier are disjoint parts of it; a reference to the id means all of them.
  * - Applying an edit shares every array that the edit does not touch: a commit costs the size of one delta tier,
  *   not of the shard.
@@ -21,7 +22,7 @@ export interface FamilyFiles {
   readonly history: readonly FileEntry[];
 }
 
-/** The files of a shard by family number. A family without files may be absent. */
+/** The files of a shard by family number. A family without files is absent. */
 export type ShardFiles = ReadonlyMap<number, FamilyFiles>;
 
 /** A family without files. */
@@ -40,7 +41,8 @@ export function applyChange(files: ShardFiles, change: FileChange): ShardFiles {
   for (const [family, tiers] of groupByPlace(change)) {
     const tree: Record<Tier, readonly FileEntry[]> = { ...(next.get(family) ?? NO_FILES) };
     for (const [tier, place] of tiers) tree[tier] = changeTier(tree[tier], place, ORDER[tier]);
-    next.set(family, tree);
+    if (tree.delta.length + tree.current.length + tree.history.length === 0) next.delete(family);
+    else next.set(family, tree);
   }
   return next;
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Edit } from '../src/edit.ts';
 import { composeSegments, type Segment, segmentOf, TOKEN_WINDOW, tokenAt } from '../src/segment.ts';
 import { allFiles, applyChange, type ShardFiles } from '../src/shard-files.ts';
-import { editHistories, editOf, entryOf, referenceOf, withoutEmpty } from './support/entries.ts';
+import { editHistories, editOf, entryOf, referenceOf } from './support/entries.ts';
 
 /** The same effect, whatever the order of its lists. */
 function effectOf({ from, to, added, removed, tokens }: Segment): unknown {
@@ -34,7 +34,7 @@ describe('segments', () => {
         const segment = composeInAnyOrder(from, rest, order);
         expect(effectOf(segment)).toEqual(effectOf(segmentOf(from, rest)));
         const after = applyChange(before, segment);
-        expect(withoutEmpty(after)).toEqual(withoutEmpty(rest.reduce(applyChange, before)));
+        expect(after).toEqual(rest.reduce(applyChange, before));
         expect(new Map([...allFiles(after)].map((file) => [file.id, file]))).toEqual(live.at(-1));
       }),
       { numRuns: 150 },

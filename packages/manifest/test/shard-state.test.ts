@@ -6,9 +6,9 @@ import { encodeHead, encodeSegment } from '../src/codec.ts';
 import type { ManifestContext } from '../src/manifest-context.ts';
 import { readStates } from '../src/read-states.ts';
 import { segmentKey } from '../src/segment.ts';
-import { allFiles, type ShardFiles } from '../src/shard-files.ts';
+import { allFiles } from '../src/shard-files.ts';
 import { headKey, loadState, type ShardState } from '../src/shard-state.ts';
-import { editHistories, editOf, entryOf, STORE, withoutEmpty } from './support/entries.ts';
+import { editHistories, editOf, entryOf, STORE } from './support/entries.ts';
 import { commit, createShards, headBytes, memoryContext } from './support/store.ts';
 
 const at = { store: STORE, shard: 0 };
@@ -43,15 +43,15 @@ describe('loading a state', () => {
           const bytes = await headBytes(context.registers);
           const loaded = await loadState(context.objects, at, bytes, undefined);
           follower = await loadState(context.objects, at, bytes, follower);
-          expect(withoutEmpty(loaded.files)).toEqual(withoutEmpty(state.files));
-          expect(withoutEmpty(follower.files)).toEqual(withoutEmpty(state.files));
+          expect(loaded.files).toEqual(state.files);
+          expect(follower.files).toEqual(state.files);
           expect(new Map([...allFiles(state.files)].map((file) => [file.id, file]))).toEqual(live[index + 1]);
           for (const each of [loaded, follower]) {
             expect(each.head).toEqual(state.head);
             expect(each.headBytes).toBe(state.headBytes);
           }
           for (const [id, files] of [...follower.folded, ...state.folded]) {
-            expect(withoutEmpty(files)).toEqual(withoutEmpty(loaded.folded.get(id) as ShardFiles));
+            expect(files).toEqual(loaded.folded.get(id));
           }
         }
       }),

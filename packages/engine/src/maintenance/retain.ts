@@ -13,13 +13,7 @@
  * - It moves only where the family has files: all heads are read in one call, and must not grow with families that are not there.
  *   Where there are none, every time from the horizon on is answered as before: nothing was there.
  */
-import {
-  type FamilyFiles,
-  horizonOf,
-  type ManifestContext,
-  NO_FILES,
-  type ShardState,
-} from '@clortho/manifest';
+import { horizonOf, type ManifestContext, type ShardState } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 import type { FamilyRecord } from '../catalog/record.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -67,11 +61,7 @@ export function dueHorizon(
   const isLast = wanted === record.keepSince;
   const kept = record.keepMs * 1000 * STEP_FRACTION;
   const step = exactly || isLast ? 0 : keepsPast(record) ? kept : STEP_WITHOUT_PAST;
-  return wanted - horizon >= step && hasFiles(files.get(record.number)) ? wanted : undefined;
-}
-
-function hasFiles({ delta, current, history }: FamilyFiles = NO_FILES): boolean {
-  return delta.length + current.length + history.length > 0;
+  return wanted - horizon >= step && files.has(record.number) ? wanted : undefined;
 }
 
 /** Returns the earliest time that is kept; everything is until a commit reaches `keepSince`. */

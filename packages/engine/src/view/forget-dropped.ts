@@ -1,5 +1,5 @@
 /** Lets go of cached files that a newer view does not list any more. */
-import { allFiles, type FamilyFiles, type FileEntry } from '@clortho/manifest';
+import { allFiles, type FamilyFiles, type FileEntry, NO_FILES } from '@clortho/manifest';
 import { type StoreView, stateOfShard } from './store-view.ts';
 import type { Tables } from './tables.ts';
 
@@ -10,8 +10,8 @@ export function forgetDropped(tables: Tables, before: StoreView, after: StoreVie
     const next = stateOfShard(after, state.head.shard);
     if (next === undefined || next === state) continue;
     for (const [family, files] of state.files) {
-      const kept = next.files.get(family);
-      if (kept === undefined || kept === files) continue;
+      const kept = next.files.get(family) ?? NO_FILES;
+      if (kept === files) continue;
       for (const file of droppedFrom(files, kept)) gone.set(file.id, file);
     }
   }

@@ -3,7 +3,6 @@ import { idAtTime } from '@clortho/base';
 import fc from 'fast-check';
 import type { Edit } from '../../src/edit.ts';
 import type { FileEntry, FileReference, Tier } from '../../src/file-entry.ts';
-import type { ShardFiles } from '../../src/shard-files.ts';
 
 /** All tiers. */
 const TIERS: readonly Tier[] = ['delta', 'current', 'history'];
@@ -104,11 +103,6 @@ export const anyEdits: fc.Arbitrary<Edit> = fc.record({
   added: fc.array(entries, { maxLength: 3 }),
   removed: fc.array(entries.map(referenceOf), { maxLength: 3 }),
 });
-
-/** Returns the files without the families that have none, so that equal sets compare equal. */
-export function withoutEmpty(files: ShardFiles): ShardFiles {
-  return new Map([...files].filter(([, tree]) => Object.values(tree).some((tier) => tier.length > 0)));
-}
 
 /** A history of a shard: edits that fit each other, and the live files after each of them. */
 export interface EditHistory {
