@@ -39,7 +39,7 @@ export {
   SUPERSEDED,
   type SupersededRow,
 } from './merge/block-merge.ts';
-export type { BlockCache } from './reader/block-cache.ts';
+export type { BlockCache, CachePlace } from './reader/block-cache.ts';
 export type { OnProgress } from './reader/block-reader.ts';
 export type { SstCursorOptions } from './reader/cursor-options.ts';
 export { fileSource } from './reader/file-source.ts';

@@ -2,7 +2,8 @@
  * Open files: their tails in memory within a budget, their blocks through the block cache.
  *
  * Invariants:
- * - A file has one number for as long as this process knows it; its blocks are cached under that number.
+ * - A file has one number for as long as this process knows it; its blocks are cached under that number and those behind it.
+ * - No number is given twice, since a read of an older view may still use it. A file takes as many as it has blocks, so they never run out.
  * - What is damaged is `CLORTHO_CORRUPT` naming the object; what is gone, or too short, is `stored-files.ts`'s to tell.
  */
 
@@ -17,8 +18,6 @@ import type { MergeRead, StoredFile, StoredFiles, VanishedFile } from './stored-
 
 /** Files up to this part of the budget of open files are kept whole when they were written here. */
 const WHOLE_FRACTION = 1 / 8;
-/** Block numbers per file in cache keys. */
-const BLOCKS_PER_FILE = 2 ** 21;
 /** How much a scan reads at once in the end. */
 const READ_AHEAD_BYTES_MAX = 1024 * 1024;
 /** So many cursors of one read may each do that; more share as much, … */
@@ -146,7 +145,7 @@ export class Tables {
    * @throws {VanishedFile} if the object is gone; {@link ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`.
    */
   async open(file: FileEntry): Promise<Sst> {
-    const number = this.#numberOf(file.id);
+    const number = this.#numberOf(file);
     // One that is there is read at once: it could be forgotten while anything is waited for.
     const known = this.#open.get(number);
     if (known !== undefined) return known.sst();
@@ -182,7 +181,7 @@ export class Tables {
     file: FileEntry,
     bytes: Uint8Array,
   ): Promise<{ readonly sst: Sst; readonly release: () => void }> {
-    const number = this.#numberOf(file.id);
+    const number = this.#numberOf(file);
     const stored = this.#sourceOf(file);
     let written: Uint8Array | undefined = bytes;
     // In copies: an open file keeps views of its tail, and these bytes may be given away after their release.
@@ -204,8 +203,7 @@ export class Tables {
   /** Offers a block of a file to the index, if it is in the cache. */
   indexBlock({ id }: FileEntry, ordinal: number): void {
     const number = this.#numbers.get(id);
-    const block =
-      number === undefined ? undefined : this.#blocks.get(number * BLOCKS_PER_FILE + ordinal, true);
+    const block = number === undefined ? undefined : this.#blocks.get(number + ordinal, true);
     if (block !== undefined) this.index.offer(id, block);
   }
 
@@ -219,7 +217,7 @@ export class Tables {
       this.#resident(number)?.forget();
       this.#open.delete(number);
       this.index.places.forget(id);
-      this.#blocks.deleteRange(number * BLOCKS_PER_FILE, number * BLOCKS_PER_FILE + blocks);
+      this.#blocks.deleteRange(number, number + blocks);
     }
   }
 
@@ -241,7 +239,7 @@ export class Tables {
   /** Keeps a small file in memory as it is, to be opened when it is first read. Returns whether it is small. */
   #keepWhole(file: FileEntry, bytes: Uint8Array, isOnDisk: boolean): boolean {
     if (bytes.length > WHOLE_FRACTION * this.#context.tableBytes) return false;
-    const number = this.#numberOf(file.id);
+    const number = this.#numberOf(file);
     const options = this.#options(file, number);
     const isOwn = !isOnDisk && file.content === undefined && this.#context.files.releasesBytes;
     this.#open.set(
@@ -261,10 +259,11 @@ export class Tables {
     return this.#open.has(number) ? this.#open.get(number) : undefined;
   }
 
-  #numberOf(id: string): number {
+  #numberOf({ id, blocks }: FileEntry): number {
     const known = this.#numbers.get(id);
     if (known !== undefined) return known;
-    const number = this.#nextNumber++;
+    const number = this.#nextNumber;
+    this.#nextNumber += Math.max(1, blocks);
     this.#numbers.set(id, number);
     return number;
   }
@@ -274,7 +273,7 @@ export class Tables {
       size: file.bytes,
       tailBytes: file.tailBytes,
       collectors: this.#context.collectors(file.family),
-      cache: { cache: this.#blocks, file: number },
+      cache: { cache: this.#blocks, firstKey: number },
       name: objectKey(file.id),
       readAheadBytesMax: READ_AHEAD_BYTES_MAX,
       ...(file.uniform ? { timestamp: file.run } : {}),

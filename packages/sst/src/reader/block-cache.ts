@@ -1,7 +1,7 @@
 /** The cache that a reader shares with others; `@clortho/block-cache` is one. */
 import type { Block } from '../block/block.ts';
 
-/** Decoded blocks by number: `file * BLOCKS_MAX + ordinal`. May forget at any time. */
+/** Decoded blocks by number: `file * BLOCKS_MAX + ordinal`, or `firstKey + ordinal`. May forget at any time. */
 export interface BlockCache {
   /** Returns a block that is there, at once. For a cache that counts misses: a reader that `willAskAgain` does so before it reads the block. */
   get(key: number, willAskAgain?: boolean): Block | undefined;
@@ -14,3 +14,12 @@ export interface BlockCache {
   /** Offers a block. */
   set(key: number, block: Block): void;
 }
+
+/**
+ * A cache, and where the blocks of one file are in it: `file` is its number, below 2^32. Whoever opens more files than that gives
+ * `firstKey`, the key of its first block, and leaves as many keys to it as it has blocks.
+ */
+export type CachePlace = { readonly cache: BlockCache } & (
+  | { readonly file: number }
+  | { readonly firstKey: number }
+);

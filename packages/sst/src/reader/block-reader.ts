@@ -16,7 +16,7 @@ import { integerAt } from '../column/integers.ts';
 import { decodeStoredBlock } from '../file/stored-block.ts';
 import { BLOCKS_MAX } from '../limits.ts';
 import type { Row } from '../row.ts';
-import type { BlockCache } from './block-cache.ts';
+import type { BlockCache, CachePlace } from './block-cache.ts';
 import { checkPlace } from './check-place.ts';
 import { JoinedReads, type Stretch } from './joined-reads.ts';
 import type { SstSource } from './source.ts';
@@ -47,11 +47,11 @@ export class BlockReader {
   /** How much cursors may read at once as they move on. */
   readonly readAheadBytesMax: number;
 
-  /** Reads the blocks of the file that `tail` belongs to; `file` is its number in the cache. */
+  /** Reads the blocks of the file that `tail` belongs to. */
   constructor(
     tail: Tail,
     bytes: FileBytes,
-    cache: { readonly cache: BlockCache; readonly file: number } | undefined,
+    cache: CachePlace | undefined,
     name: string,
     readAheadBytesMax: number,
   ) {
@@ -61,7 +61,8 @@ export class BlockReader {
     this.#source = 'source' in bytes ? bytes.source : undefined;
     this.#whole = 'whole' in bytes ? bytes.whole : undefined;
     this.#cache = cache?.cache;
-    this.#firstCacheKey = (cache?.file ?? 0) * BLOCKS_MAX;
+    this.#firstCacheKey =
+      cache === undefined ? 0 : 'file' in cache ? cache.file * BLOCKS_MAX : cache.firstKey;
   }
 
   /** Returns a block if that needs no waiting; decoded into `memory`, past the cache, if there is any. */

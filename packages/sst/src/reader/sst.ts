@@ -17,7 +17,7 @@ import { type BlockColumns, readBlockColumns } from '../inspect/read-block-colum
 import { BLOCK_BYTES_MAX } from '../limits.ts';
 import { BLOCKED, END, type RangeDelete, ROW, type Row, type RowPosition, type Step } from '../row.ts';
 import { type SstSummary, summaryOf } from '../summary.ts';
-import type { BlockCache } from './block-cache.ts';
+import type { CachePlace } from './block-cache.ts';
 import { BlockReader, type FileBytes, type OnProgress } from './block-reader.ts';
 import type { SstCursorOptions } from './cursor-options.ts';
 import { fileSource } from './file-source.ts';
@@ -42,8 +42,8 @@ export interface SstOpenOptions {
   readonly timestamp?: number | undefined;
   /** The collectors whose statistics are to be decoded, by name and version. */
   readonly collectors?: readonly CollectorDefinition[] | undefined;
-  /** The cache for decoded blocks, and the number of this file in it (below 2^32). */
-  readonly cache?: { readonly cache: BlockCache; readonly file: number } | undefined;
+  /** The cache for decoded blocks, and the place of this file in it. */
+  readonly cache?: CachePlace | undefined;
   /** How error messages call the file. Default `'sst'`. */
   readonly name?: string | undefined;
   /**

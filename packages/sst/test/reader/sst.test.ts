@@ -123,13 +123,16 @@ describe('cold reads', () => {
 });
 
 describe('the cache', () => {
-  it('is asked first and keeps what was loaded, by file and block', async () => {
+  it.each([
+    [{ file: 3 }, 3 * 2 ** 21],
+    [{ firstKey: 7 }, 7],
+  ])('is asked first and keeps what was loaded, by file and block: %o', async (place, firstKey) => {
     const cache = mapCache();
     const source = sourceOf(bytes);
     const sst = await Sst.open(source, {
       size: bytes.length,
       tailBytes: summary.tailBytes,
-      cache: { cache, file: 3 },
+      cache: { cache, ...place },
     });
     const cursor = sst.cursor();
     await settled(cursor, cursor.seek(keyOf(500)));
@@ -142,7 +145,7 @@ describe('the cache', () => {
     const ordinal = sst
       .blockTable()
       .findLastIndex((block) => Buffer.compare(block.firstKey, keyOf(500)) <= 0);
-    expect(key).toBe(3 * 2 ** 21 + ordinal);
+    expect(key).toBe(firstKey + ordinal);
   });
 
   it('is filled by the bytes just written, so that nothing is read', async () => {
