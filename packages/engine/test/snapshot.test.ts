@@ -14,6 +14,30 @@ import { withTime } from './support/with-time.ts';
 const quiet: OpenOptions = { compaction: 'manual', tuning: { threads: 0, blockBytes: 64, fileBytes: 300 } };
 
 describe('a snapshot', () => {
+  it('keeps what it sees of a log, and keeps nothing from expiring for others', async () => {
+    const family = 'events';
+    const families = { events: { kind: 'log', log: { windowMs: 1, retainMs: 2 } } } as const;
+    const store = await open('memory:', {
+      ...quiet,
+      time: 'external',
+      cacheBytes: 0,
+      tableBytes: 0,
+      families,
+    });
+    let snapshot: Snapshot | undefined;
+    for (let written = 1; written <= 10; written += 1) {
+      await store.put(`k${written}`, 'x', { family, timestamp: written * 1000 });
+      const next = await store.snapshot();
+      await snapshot?.close();
+      snapshot = next;
+      await store.compact();
+      for (let pass = 0; pass < 3; pass += 1) await store.gc();
+      expect(await rowsOf(snapshot.scan({ family }))).toHaveLength(Math.min(written, 4));
+      expect(await rowsOf(store.scan({ family }))).toHaveLength(Math.min(written, 3));
+    }
+    await store.close();
+  });
+
   it('answers the same under commits, compaction, truncation and garbage collection by others', async () => {
     const clock = virtualClock();
     const options = { ...quiet, ...newBackends(), clock, shards: 2, families: { f: {} } };

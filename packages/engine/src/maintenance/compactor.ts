@@ -601,6 +601,8 @@ function judged(
   files: readonly FileEntry[],
   pins: readonly number[],
 ): Parameters<Strategy>[0] {
-  const horizon = family.record.kind === 'log' ? 0 : droppableBefore(head, family.record.number);
-  return { files, horizon, pins, upper: head.upper };
+  const { upper } = head;
+  // A snapshot sees all of a log: under some that overlap nothing would ever expire. It reads its own view, whose objects stay.
+  if (family.record.kind === 'log') return { files, horizon: 0, pins: [], upper };
+  return { files, horizon: droppableBefore(head, family.record.number), pins, upper };
 }
