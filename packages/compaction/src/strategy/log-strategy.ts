@@ -1,12 +1,14 @@
 /**
  * The strategy of `log` families: arrival windows, concatenated once, dropped whole.
  *
- *     level 0   straight from commits
- *     level 1   concatenated early, while the window was still open, so that reads stay bounded
- *     level 2   a closed window: never rewritten
+ *     level 0      straight from commits
+ *     level 1      concatenated early, while the window was still open, so that reads stay bounded
+ *     level 2, …   many small runs of the level before, in a window that has thousands of commits
+ *     level 15     a closed window: never rewritten
  *
  * Invariants:
- * - A row is rewritten at most twice. No output holds rows of two windows.
+ * - A row is rewritten twice, and once more for every level from 2 on that its window fills. An open window has O(log commits) small runs.
+ * - No output holds rows of two windows.
  * - No version is dropped by a merge: rows of log families stay until their file expires.
  * - A file expires by its *newest* row, oldest run first, so that a tombstone never goes before what it masks.
  */
@@ -18,8 +20,8 @@ import { ALL_TIMES } from './readable.ts';
 import { bytesOf, deltaRuns, oldestUpToBytes, type Run } from './runs.ts';
 
 const LEVEL_EARLY = 1;
-const LEVEL_CLOSED = 2;
-/** Runs expire whole: of a log that is limited in size, a merge takes such a part, or two runs. */
+const LEVEL_CLOSED = 15;
+/** Runs expire whole: of a log that is limited, a merge takes such a part, or two runs. */
 const RUNS_PER_LIMIT = 8;
 
 /** Returns the strategy of a `log` family. */
@@ -49,15 +51,12 @@ function pickExpired(state: CompactionState, options: LogOptions): DropPlan | un
 function pickWindow(state: CompactionState, options: LogOptions): MergePlan | undefined {
   for (const [start, runs] of windowsOf(deltaRuns(state), options.windowMicros)) {
     const isClosed = start + options.windowMicros <= state.upper;
-    const level = isClosed ? LEVEL_CLOSED : LEVEL_EARLY;
-    const stretch = stretchesOf(runs, level).find(
-      ({ neighbours, isFull }) => neighbours.length >= (isClosed || isFull ? 2 : options.levelZeroRuns),
-    );
-    if (stretch === undefined) continue;
-    const due = oldestUpToBytes(
-      stretch.neighbours,
-      Math.min(options.inputBytesMax, options.bytesMax / RUNS_PER_LIMIT),
-    );
+    const found = isClosed
+      ? concatenation(runs, LEVEL_CLOSED, 2)
+      : (concatenation(runs, LEVEL_EARLY, options.levelZeroRuns) ?? fullLevel(runs, options));
+    if (found === undefined) continue;
+    const { level } = found;
+    const due = oldestUpToBytes(found.runs, mergeBytesMax(options));
     return {
       kind: 'merge',
       inputs: due.flatMap((run) => run.files),
@@ -71,6 +70,41 @@ function pickWindow(state: CompactionState, options: LogOptions): MergePlan | un
     };
   }
   return undefined;
+}
+
+/** Runs that are to become one of a level. */
+interface Concatenation {
+  readonly runs: readonly Run[];
+  readonly level: number;
+}
+
+/** Returns the oldest neighbours below `level` that are `count` or more, or as many as one file can hold. */
+function concatenation(runs: readonly Run[], level: number, count: number): Concatenation | undefined {
+  const stretch = stretchesOf(runs, (run) => run.level < level).find(
+    ({ neighbours, isFull }) => neighbours.length >= (isFull ? 2 : count),
+  );
+  return stretch && { runs: stretch.neighbours, level };
+}
+
+/** Returns small neighbours of an open window that fill a level, with lower ones that were left among them. */
+function fullLevel(runs: readonly Run[], options: LogOptions): Concatenation | undefined {
+  const { levelRuns, retentionMicros } = options;
+  if (runs.length < levelRuns) return undefined;
+  const isSmall = ({ run, bytes, files }: Run): boolean =>
+    bytes * levelRuns <= mergeBytesMax(options) &&
+    files.every((file) => (run - file.minTimestamp) * levelRuns <= retentionMicros / RUNS_PER_LIMIT);
+  for (let level = LEVEL_EARLY; level < LEVEL_CLOSED - 1; level += 1) {
+    for (const { neighbours } of stretchesOf(runs, (run) => run.level <= level && isSmall(run))) {
+      const own = neighbours.filter((run) => run.level === level);
+      if (own.length < levelRuns) continue;
+      return { runs: neighbours.slice(0, neighbours.lastIndexOf(own.at(-1) as Run) + 1), level: level + 1 };
+    }
+  }
+  return undefined;
+}
+
+function mergeBytesMax({ inputBytesMax, bytesMax }: LogOptions): number {
+  return Math.min(inputBytesMax, bytesMax / RUNS_PER_LIMIT);
 }
 
 /** Returns the runs by window, oldest window first; runs stay oldest first. */
@@ -92,13 +126,13 @@ interface Stretch {
   isFull: boolean;
 }
 
-/** Returns the stretches of runs that are free and below `level`, oldest first. */
-function stretchesOf(runs: readonly Run[], level: number): Stretch[] {
+/** Returns the stretches of runs that are free and may be taken, oldest first. */
+function stretchesOf(runs: readonly Run[], mayTake: (run: Run) => boolean): Stretch[] {
   const stretches: Stretch[] = [];
   let last: Stretch | undefined;
   let rangeDeletes = 0;
   for (const run of runs) {
-    if (run.isBusy || run.level >= level) {
+    if (run.isBusy || !mayTake(run)) {
       last = undefined;
       continue;
     }

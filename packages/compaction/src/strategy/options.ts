@@ -8,8 +8,10 @@ export interface KvOptions {
   readonly deltaRunsMax: number;
   /** Delta goes into base when it reaches this fraction of the Current files it overlaps, … */
   readonly baseFraction: number;
-  /** … and at least this size. */
+  /** … and at least this size, … */
   readonly baseBytesMin: number;
+  /** … or this many operands and range deletes: they take a few bytes each, and a read may have to go through all of them. */
+  readonly baseUnresolvedMin: number;
   /** Where nothing was committed for a while, delta goes into base when it reaches this fraction of it. */
   readonly restFraction: number;
   /** The while is as long as the merge would take at this rate, and at least a second; 30 s if delta has less than 1 MiB. */
@@ -18,6 +20,8 @@ export interface KvOptions {
   readonly windowMicros: number;
   /** Merges within delta and within History take about this much. Infinite by default. */
   readonly inputBytesMax: number;
+  /** A larger file of History is not merged again: the versions of one key have filled it, and no merge can cut those apart. */
+  readonly historyFileBytesMax: number;
   /** Merges into base take about this much; a larger one is cut in keys (see `MergePlan.range`). */
   readonly partBytesMax: number;
   /** The family's time to live: files of expired rows are dropped whole. */
@@ -38,10 +42,12 @@ export const KV_DEFAULTS: KvOptions = {
   deltaRunsMax: 32,
   baseFraction: 0.5,
   baseBytesMin: 8 * 1024 * 1024,
+  baseUnresolvedMin: 8192,
   restFraction: 1 / 16,
   restBytesPerSecond: 32 * 1024 * 1024,
   windowMicros: HOUR_MICROS,
   inputBytesMax: Number.POSITIVE_INFINITY,
+  historyFileBytesMax: 40 * 1024 * 1024,
   partBytesMax: 256 * 1024 * 1024,
   ttlMicros: undefined,
   versions: 0,
@@ -55,6 +61,8 @@ export interface LogOptions {
   readonly windowMicros: number;
   /** So many runs straight from commits are concatenated before their window closes. */
   readonly levelZeroRuns: number;
+  /** So many small runs of a higher level become one of the next; at least 2. */
+  readonly levelRuns: number;
   /** A file goes when its newest row is older than this, counted from the last commit. */
   readonly retentionMicros: number;
   /** The oldest runs go while all files that the strategy is shown are larger. */
@@ -67,6 +75,7 @@ export interface LogOptions {
 export const LOG_DEFAULTS: LogOptions = {
   windowMicros: HOUR_MICROS,
   levelZeroRuns: 16,
+  levelRuns: 64,
   retentionMicros: Number.POSITIVE_INFINITY,
   bytesMax: Number.POSITIVE_INFINITY,
   inputBytesMax: 1024 * 1024 * 1024,

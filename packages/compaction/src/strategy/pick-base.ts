@@ -43,7 +43,7 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   const staying = stored.filter((run) => !isGoing(state, run));
   const count = staying.length + Math.min(1, stored.length - staying.length);
   const areTooMany = count > options.deltaRunsMax && !isBacklog(state, options, all);
-  const isSmall = bytesOf(runs) < options.baseBytesMin;
+  const isSmall = bytesOf(runs) < options.baseBytesMin && unresolvedIn(runs) < options.baseUnresolvedMin;
   const hasDeletes = runs.some(({ files }) => files.some((file) => mergedDeletes(file) > 0));
   if (runs.length === 0 || (!areTooMany && isSmall && !hasDeletes)) return undefined;
   const parts = freeParts(state, runs, overlappingCurrent(state, runs), options);
@@ -60,6 +60,12 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
     ? `${count} delta runs are more than ${options.deltaRunsMax}`
     : `${Math.round(part.deltaBytes)} bytes of delta over ${bytesOf(part.current)} of current`;
   return planBase(state, options, part, reason);
+}
+
+/** Returns how many operands and range deletes runs have; as of deletes, none count that are straight from a commit. */
+function unresolvedIn(runs: readonly Run[]): number {
+  const merged = runs.flatMap(({ level, files }) => (level === 0 ? [] : files));
+  return merged.reduce((sum, { merges, rangeDeletes }) => sum + merges + rangeDeletes, 0);
 }
 
 /** Tells whether many runs come to so little that they are merged with each other first: base would be written again for nothing. */

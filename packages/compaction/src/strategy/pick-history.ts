@@ -13,6 +13,7 @@
  * - Rows are copied or dropped, never changed: their intervals are final.
  * - In a closed window at rest, what lies on other files is less than a quarter of them, and so on upwards: a key is in
  *   O(log size) files, and a row is written O(log size) times.
+ * - But for files that one key has filled: they stay as they are, or every wider window would take four times the memory to merge.
  */
 import { additionsOf } from './additions.ts';
 import type { CompactionFile } from './compaction-file.ts';
@@ -59,7 +60,8 @@ function windowsOf(state: CompactionState, options: KvOptions): [HistoryWindow, 
   };
   const busy = busyFiles(state);
   for (const file of filesOf(state, 'history')) {
-    if (busy.has(file.id)) continue;
+    // Of `versions`, only merges drop those that are too many, and they keep a key from growing.
+    if (busy.has(file.id) || (file.bytes > options.historyFileBytesMax && options.versions === 0)) continue;
     const window = windowOf(file.maxEndTimestamp, windows);
     const entry = byStart.get(window.start);
     if (entry === undefined) byStart.set(window.start, [window, [file]]);

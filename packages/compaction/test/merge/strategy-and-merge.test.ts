@@ -160,7 +160,9 @@ class Family {
       (strategy: Strategy): Strategy =>
       (state) =>
         this.#planned(strategy(state), state);
-    const strategy = broken(kind === 'log' ? logStrategy(options) : kvStrategy(this.#options));
+    const strategy = broken(
+      kind === 'log' ? logStrategy({ ...options, levelRuns: 2 }) : kvStrategy(this.#options),
+    );
     const manual = (full: boolean): Strategy => broken(manualStrategy({ ...this.#options, full }));
     switch (next.type) {
       case 'commit':

@@ -406,3 +406,18 @@ describe('drops', () => {
     expect(expiring(stateOf([old, operands], { horizon: 50 }))).toEqual({ kind: 'nothing' });
   });
 });
+
+describe.each(['merges', 'rangeDeletes'] as const)('thousands of %s in a few bytes', (kind) => {
+  const planned = (count: number, level: number, ...below: CompactionFile[]): Plan =>
+    kvStrategy()(stateOf([delta({ id: 'many', run: 5, level, [kind]: count }), ...below]));
+
+  it('go into base, once they have been merged', () => {
+    expect(planned(8192, 1)).toMatchObject({ kind: 'merge', output: 'base' });
+    expect(planned(8191, 1).kind).toBe('nothing');
+    expect(planned(8192, 0).kind).toBe('nothing');
+  });
+
+  it('do not have much more than themselves rewritten', () => {
+    expect(planned(8192, 1, current({ id: 'large', bytes: 1e6, rows: 0 })).kind).toBe('nothing');
+  });
+});

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type CompactionFile, inputsOf, logStrategy, type Plan } from '../../src/index.ts';
+import { type CompactionFile, inputsOf, type LogOptions, logStrategy, type Plan } from '../../src/index.ts';
 import { delta, stateOf } from './files.ts';
+
+const CLOSED = 15;
 
 const plan = logStrategy({ windowMicros: 100, levelZeroRuns: 4, retentionMicros: 500 });
 
@@ -13,6 +15,57 @@ function arrivals(...timestamps: number[]): CompactionFile[] {
   return timestamps.map((run) => delta({ id: `f${run}`, run }));
 }
 
+/** Commits `count` times within a window, and does all that is planned. Returns the most runs there were, and how often a row was written again. */
+function appended(
+  options: Partial<LogOptions>,
+  count: number,
+): Record<'runs' | 'rewrites' | 'bytes' | 'micros', number> {
+  const strategy = logStrategy({ windowMicros: 1e9, ...options });
+  let files: CompactionFile[] = [];
+  const seen = { runs: 0, rewrites: 0, bytes: 0, micros: 0 };
+  for (let upper = 1; upper <= count; upper += 1) {
+    files.push(...arrivals(upper));
+    for (let due = strategy(stateOf(files, { upper })); due.kind !== 'nothing'; ) {
+      const inputs = inputsOf(due);
+      files = files.filter((file) => !inputs.includes(file));
+      if (due.kind === 'merge') {
+        const { run, level } = due;
+        const bytes = inputs.reduce((sum, file) => sum + file.bytes, 0);
+        const minTimestamp = Math.min(...inputs.map((file) => file.minTimestamp));
+        files.push(delta({ id: `${level} ${run}`, run, level, bytes, minTimestamp }));
+        seen.rewrites += bytes / 100 / count;
+        seen.bytes = Math.max(seen.bytes, bytes);
+        seen.micros = Math.max(seen.micros, run - minTimestamp);
+      }
+      due = strategy(stateOf(files, { upper }));
+    }
+    seen.runs = Math.max(seen.runs, files.length);
+  }
+  return seen;
+}
+
+describe('an open window of many commits', () => {
+  const fours = { levelZeroRuns: 4, levelRuns: 4 };
+
+  it('has few runs of every level, and a row is rewritten once for each', () => {
+    const { runs, rewrites } = appended(fours, 4 ** 6);
+    expect(runs).toBe(6 * 3);
+    expect(rewrites).toBe(6);
+  });
+
+  it('has no run that takes more than an eighth of a limit with it', () => {
+    expect(appended({ ...fours, bytesMax: 80_000 }, 3000).bytes).toBe(6400);
+    expect(appended({ ...fours, retentionMicros: 800 }, 3000).micros).toBe(63);
+  });
+
+  it('merges what was left among the runs of a level, and not what came behind them', () => {
+    const files = [1, 1, 0, 1, 1, 0].map((level, run) => delta({ id: `f${run}`, run, level }));
+    const merge = logStrategy(fours)(stateOf(files));
+    expect(merge).toMatchObject({ level: 2, run: 4 });
+    expect(ids(merge)).toEqual(['f0', 'f1', 'f2', 'f3', 'f4']);
+  });
+});
+
 describe('log families', () => {
   it('concatenate a closed window once, never across windows', () => {
     const files = arrivals(810, 820, 905);
@@ -20,11 +73,11 @@ describe('log families', () => {
     expect(ids(merge)).toEqual(['f810', 'f820']);
     expect(merge).toMatchObject({
       output: 'delta',
-      level: 2,
+      level: CLOSED,
       run: 820,
       readable: { horizon: Number.NEGATIVE_INFINITY },
     });
-    const closed = delta({ id: 'closed', run: 820, level: 2, minTimestamp: 810 });
+    const closed = delta({ id: 'closed', run: 820, level: CLOSED, minTimestamp: 810 });
     expect(plan(stateOf([closed, ...files.slice(2)], { upper: 905 }))).toEqual({ kind: 'nothing' });
   });
 
@@ -47,17 +100,17 @@ describe('log families', () => {
     expect(plan(stateOf(arrivals(810, 820, 830, 840), { upper: 840 }))).toMatchObject({ level: 1, run: 840 });
   });
 
-  it('rewrite a row at most twice', () => {
+  it('rewrite a row twice in a window of few commits', () => {
     const early = delta({ id: 'early', run: 840, level: 1 });
     expect(plan(stateOf([early, ...arrivals(850, 860, 870)], { upper: 870 }))).toEqual({ kind: 'nothing' });
     const merge = plan(stateOf([early, ...arrivals(850, 860, 870, 900)], { upper: 900 }));
-    expect(merge).toMatchObject({ level: 2 });
+    expect(merge).toMatchObject({ level: CLOSED });
     expect(ids(merge)).toEqual(['early', 'f850', 'f860', 'f870']);
   });
 
   it('expire by the newest row of a file', () => {
-    const straddling = delta({ id: 'straddling', run: 400, minTimestamp: 300, level: 2 });
-    const old = delta({ id: 'old', run: 290, minTimestamp: 210, level: 2 });
+    const straddling = delta({ id: 'straddling', run: 400, minTimestamp: 300, level: CLOSED });
+    const old = delta({ id: 'old', run: 290, minTimestamp: 210, level: CLOSED });
     expect(ids(plan(stateOf([straddling, old], { upper: 850 })))).toEqual(['old']);
     expect(plan(stateOf([straddling, old], { upper: 850, pins: [250] }))).toEqual({ kind: 'nothing' });
     expect(ids(plan(stateOf([straddling, old], { upper: 901 })))).toEqual(['old', 'straddling']);
@@ -65,7 +118,7 @@ describe('log families', () => {
 
   it('expire the oldest runs by size, but never the newest', () => {
     const bounded = logStrategy({ windowMicros: 100, bytesMax: 150 });
-    const files = [1, 2, 3].map((index) => delta({ id: `r${index}`, run: index * 100, level: 2 }));
+    const files = [1, 2, 3].map((index) => delta({ id: `r${index}`, run: index * 100, level: CLOSED }));
     expect(ids(bounded(stateOf(files)))).toEqual(['r1', 'r2']);
     expect(bounded(stateOf(files.slice(2)))).toEqual({ kind: 'nothing' });
   });
@@ -79,7 +132,9 @@ describe('log families', () => {
 
   it('lose nothing by a split of their shard that would have stayed without it', () => {
     const bounded = logStrategy({ windowMicros: 100, bytesMax: 350 });
-    const runs = [1, 2, 3, 4, 5, 6].map((index) => delta({ id: `r${index}`, run: index * 100, level: 2 }));
+    const runs = [1, 2, 3, 4, 5, 6].map((index) =>
+      delta({ id: `r${index}`, run: index * 100, level: CLOSED }),
+    );
     const whole = ids(bounded(stateOf(runs)));
     expect(whole).toEqual(['r1', 'r2', 'r3']);
     // The first three were there before, and are in both parts; of the others, each part has its own.

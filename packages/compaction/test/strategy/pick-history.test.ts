@@ -65,3 +65,17 @@ it('files of one merge are no additions to each other, though the bounds of long
   expect(merged([...alike(7, 20), ...alike(8, 4)])).toEqual([]);
   expect(merged([...alike(7, 20), ...alike(8, 5)])).toHaveLength(25);
 });
+
+describe('files that one key has filled', () => {
+  const filled = (bytes: number): CompactionFile[] => ['a', 'b'].map((id) => ended(0, 1, { id, bytes }));
+  const options = { windowMicros: 10 };
+
+  it('are not merged again: that would take ever more memory', () => {
+    expect(kvStrategy(options)(stateOf(filled(40 * MiB))).kind).toBe('merge');
+    expect(kvStrategy(options)(stateOf(filled(41 * MiB))).kind).toBe('nothing');
+  });
+
+  it('are where only a merge drops the versions that are too many', () => {
+    expect(merged(filled(41 * MiB))).toEqual(['a', 'b']);
+  });
+});

@@ -41,7 +41,7 @@ export function smallStrategyOf(family: Family, tuning: Tuning): Strategy {
 }
 
 function kvOptions({ record }: Family, tuning: Tuning): Parameters<typeof kvStrategy>[0] {
-  const { deltaRuns, runsMax, historyBucketMs, baseBytes, partBytes, moveBytes } = tuning;
+  const { deltaRuns, runsMax, historyBucketMs, baseBytes, partBytes, moveBytes, fileBytes = 0 } = tuning;
   return {
     ...(deltaRuns === undefined ? {} : { deltaRuns }),
     ...(runsMax === undefined ? {} : { deltaRunsMax: runsMax }),
@@ -49,6 +49,7 @@ function kvOptions({ record }: Family, tuning: Tuning): Parameters<typeof kvStra
     ...(baseBytes === undefined ? {} : { baseBytesMin: baseBytes }),
     ...(partBytes === undefined ? {} : { partBytesMax: partBytes }),
     ...(moveBytes === undefined ? {} : { moveBytesMin: moveBytes }),
+    historyFileBytesMax: Math.max(KV_DEFAULTS.historyFileBytesMax, 1.25 * fileBytes),
     versions: record.keepVersions,
     forgetTimestamps: record.forgetTimestamps,
     ...(record.ttlMs === 0 ? {} : { ttlMicros: record.ttlMs * 1000 }),
