@@ -147,3 +147,28 @@ describe('a merge into base that is larger than a part', () => {
     },
   );
 });
+
+it('a failure ends when another handle has merged its files, also into nothing', async () => {
+  const clock = virtualClock();
+  const backends = newBackends();
+  const options: OpenOptions = {
+    ...backends,
+    clock,
+    time: 'external',
+    tuning: { ...tuning, headFileBytes: 0 },
+  };
+  const other = await open('memory:', { ...options, compaction: 'manual' });
+  for (let timestamp = 1; timestamp <= 8; timestamp += 1) await other.del('k', { timestamp });
+  const objects = hookedObjects(backends.objects, (call, key) => {
+    if (call === 'get' && key.startsWith('sst/')) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'away');
+  });
+  const events: string[] = [];
+  const store = await open('memory:', { ...options, objects, onEvent: ({ type }) => events.push(type) });
+  await pass(clock, store, 120_000);
+  expect(events).toEqual(['compactionFailing']);
+  await other.compact();
+  await pass(clock, store, 10_000);
+  expect((await store.stats()).totals.current.files).toBe(0);
+  expect(events).toEqual(['compactionFailing', 'compactionRecovered']);
+  await Promise.all([store.close(), other.close()]);
+});

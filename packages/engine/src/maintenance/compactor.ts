@@ -329,7 +329,11 @@ export class Compactor {
     this.#isDirty = false;
     const { keeper, catalog } = this.#context;
     const { families } = catalog;
-    this.#failing.keepOnly((shard) => stateOfShard(keeper.view, shard) !== undefined);
+    const recovered = this.#failing.noteFiles(({ shard, family }) => {
+      const state = stateOfShard(keeper.view, shard);
+      return state && allOf(state, family);
+    });
+    for (const place of recovered) this.#tellRecovery(place);
     const pace = new Pace(this.#clock, 1);
     for (const { head } of keeper.view.shards) {
       if (pace.isDue()) await pace.pause();
@@ -373,9 +377,6 @@ export class Compactor {
   /** Begins one job in the background if there is one to do. */
   async #attend(place: Place): Promise<void> {
     const { signal } = this.#stop;
-    const state = stateOfShard(this.#context.keeper.view, place.shard);
-    if (state !== undefined)
-      this.#tellRecovery(this.#failing.noteFiles(place, () => allOf(state, place.family)));
     if (signal.aborted || !this.#failing.isDue(place)) return;
     const { family } = place;
     const strategy = strategyOf(family, this.#context.tuning);

@@ -25,6 +25,7 @@ export interface FailingPlace {
 }
 
 interface Failure {
+  readonly place: Place;
   readonly failing: FailingPlace;
   /** `undefined` if it failed before there was any. */
   readonly work: Work | undefined;
@@ -59,7 +60,13 @@ export class FailingPlaces {
     const now = this.#clock.monotonic();
     const error = isError(cause) ? cause.message : String(cause);
     const failing: FailingPlace = { shard, family: family.record.name, failures, error };
-    this.#failures.set(key, { failing, work, dueAt: now + delayMs, retryAt: now + 2 * delayMs });
+    this.#failures.set(key, {
+      place: { shard, family },
+      failing,
+      work,
+      dueAt: now + delayMs,
+      retryAt: now + 2 * delayMs,
+    });
     return { failing, delaysMs: [delayMs, 2 * delayMs] };
   }
 
@@ -68,19 +75,20 @@ export class FailingPlaces {
     const failure = this.#failures.get(placeKey(place));
     if (failure === undefined || (failure.work !== undefined && !sharesInput(failure.work, inputsOf(work))))
       return undefined;
-    return this.#end(place, failure);
+    return this.#end(failure);
   }
 
-  /** Looks at the files of a place. Returns what ended meanwhile, if it counted as failing. */
-  noteFiles(place: Place, files: () => readonly CompactionFile[]): FailingPlace | undefined {
-    const failure = this.#failures.get(placeKey(place));
-    if (failure?.work === undefined || sharesInput(failure.work, files())) return undefined;
-    return this.#end(place, failure);
-  }
-
-  /** Forgets the places of shards that are gone. */
-  keepOnly(isThere: (shard: number) => boolean): void {
-    for (const [key, { failing }] of this.#failures) if (!isThere(failing.shard)) this.#failures.delete(key);
+  /**
+   * Looks at the files of the places that failed; `filesOf` returns `undefined` for a shard that is gone, which is forgotten. Returns what
+   * ended meanwhile and counted as failing.
+   */
+  noteFiles(filesOf: (place: Place) => readonly CompactionFile[] | undefined): FailingPlace[] {
+    return [...this.#failures].flatMap(([key, failure]) => {
+      const files = filesOf(failure.place);
+      if (files === undefined) this.#failures.delete(key);
+      if (files === undefined || failure.work === undefined || sharesInput(failure.work, files)) return [];
+      return this.#end(failure) ?? [];
+    });
   }
 
   /** Tells whether the place may be worked on. */
@@ -102,7 +110,7 @@ export class FailingPlaces {
     return all.filter(({ failures }) => failures >= FAILURES_MAX);
   }
 
-  #end(place: Place, { failing }: Failure): FailingPlace | undefined {
+  #end({ place, failing }: Failure): FailingPlace | undefined {
     this.#failures.delete(placeKey(place));
     return failing.failures >= FAILURES_MAX ? failing : undefined;
   }

@@ -20,17 +20,17 @@ function failing(place: Place, work: Work): FailingPlaces {
 it('a place stops failing when others merged the files away on which it failed', () => {
   const place = placeOf(1);
   const places = failing(place, mergeOf('a', 'b'));
-  expect(places.noteFiles(place, () => filesOf('b', 'c'))).toBeUndefined();
+  expect(places.noteFiles(() => filesOf('b', 'c'))).toEqual([]);
   expect(places.list()).toHaveLength(1);
-  expect(places.noteFiles(place, () => filesOf('c', 'd'))).toMatchObject({ shard: 1, error: 'away' });
+  expect(places.noteFiles(() => filesOf('c', 'd'))).toMatchObject([{ shard: 1, error: 'away' }]);
   expect(places.list()).toEqual([]);
   expect(places.isDue(place)).toBe(true);
 });
 
 it('a place of a shard that was split is forgotten', () => {
   const places = failing(placeOf(1), mergeOf('a'));
-  places.keepOnly((shard) => shard === 1);
+  expect(places.noteFiles(() => filesOf('a', 'b'))).toEqual([]);
   expect(places.list()).toHaveLength(1);
-  places.keepOnly((shard) => shard === 2);
+  expect(places.noteFiles(() => undefined)).toEqual([]);
   expect(places.list()).toEqual([]);
 });
