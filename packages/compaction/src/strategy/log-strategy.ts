@@ -3,11 +3,12 @@
  *
  *     level 0      straight from commits
  *     level 1      concatenated early, while the window was still open, so that reads stay bounded
- *     level 2, …   many small runs of the level before, in a window that has thousands of commits
- *     level 15     a closed window: never rewritten
+ *     level 2, …   many runs of the level before, in a window that has thousands of commits
+ *     level 15     final, never rewritten: of a closed window, or as much as a run may be
  *
  * Invariants:
- * - A row is rewritten twice, and once more for every level from 2 on that its window fills. An open window has O(log commits) small runs.
+ * - A row is rewritten twice, and once more for every level from 2 on that its window fills.
+ * - An open window has O(log commits) runs beside those that are as much as a run may be, alone or with the next.
  * - No output holds rows of two windows.
  * - No version is dropped by a merge: rows of log families stay until their file expires.
  * - A file expires by its *newest* row, oldest run first, so that a tombstone never goes before what it masks.
@@ -20,7 +21,7 @@ import { ALL_TIMES } from './readable.ts';
 import { bytesOf, deltaRuns, oldestUpToBytes, type Run } from './runs.ts';
 
 const LEVEL_EARLY = 1;
-const LEVEL_CLOSED = 15;
+const LEVEL_FINAL = 15;
 /** Runs expire whole: of a log that is limited, a merge takes such a part, or two runs. */
 const RUNS_PER_LIMIT = 8;
 
@@ -52,8 +53,8 @@ function pickWindow(state: CompactionState, options: LogOptions): MergePlan | un
   for (const [start, runs] of windowsOf(deltaRuns(state), options.windowMicros)) {
     const isClosed = start + options.windowMicros <= state.upper;
     const found = isClosed
-      ? concatenation(runs, LEVEL_CLOSED, 2)
-      : (concatenation(runs, LEVEL_EARLY, options.levelZeroRuns) ?? fullLevel(runs, options));
+      ? dueInClosed(runs, options)
+      : (dueOfCommits(runs, options) ?? dueOfMany(runs, options));
     if (found === undefined) continue;
     const { level } = found;
     const due = oldestUpToBytes(found.runs, mergeBytesMax(options));
@@ -78,26 +79,37 @@ interface Concatenation {
   readonly level: number;
 }
 
-/** Returns the oldest neighbours below `level` that are `count` or more, or as many as one file can hold. */
-function concatenation(runs: readonly Run[], level: number, count: number): Concatenation | undefined {
-  const stretch = stretchesOf(runs, (run) => run.level < level).find(
-    ({ neighbours, isFull }) => neighbours.length >= (isFull ? 2 : count),
-  );
-  return stretch && { runs: stretch.neighbours, level };
+/** Returns what is due in a closed window: all becomes final, but for runs that were merged twice and are large already. */
+function dueInClosed(runs: readonly Run[], options: LogOptions): Concatenation | undefined {
+  const mayTake = ({ level, bytes }: Run): boolean =>
+    level <= LEVEL_EARLY || (level < LEVEL_FINAL && 2 * bytes <= mergeBytesMax(options));
+  const stretch = stretchesOf(runs, mayTake).find(({ neighbours }) => neighbours.length >= 2);
+  return stretch && { runs: stretch.neighbours, level: LEVEL_FINAL };
 }
 
-/** Returns small neighbours of an open window that fill a level, with lower ones that were left among them. */
-function fullLevel(runs: readonly Run[], options: LogOptions): Concatenation | undefined {
+/** Returns the runs straight from commits that are due in an open window. */
+function dueOfCommits(runs: readonly Run[], { levelZeroRuns }: LogOptions): Concatenation | undefined {
+  const stretch = stretchesOf(runs, ({ level }) => level === 0).find(
+    ({ neighbours, isFull }) => neighbours.length >= (isFull ? 2 : levelZeroRuns),
+  );
+  return stretch && { runs: stretch.neighbours, level: LEVEL_EARLY };
+}
+
+/** Returns what is due in an open window of many runs: those that are as much as a run may be, or else that fill a level. */
+function dueOfMany(runs: readonly Run[], options: LogOptions): Concatenation | undefined {
   const { levelRuns, retentionMicros } = options;
   if (runs.length < levelRuns) return undefined;
-  const isSmall = ({ run, bytes, files }: Run): boolean =>
-    bytes * levelRuns <= mergeBytesMax(options) &&
-    files.every((file) => (run - file.minTimestamp) * levelRuns <= retentionMicros / RUNS_PER_LIMIT);
-  for (let level = LEVEL_EARLY; level < LEVEL_CLOSED - 1; level += 1) {
-    for (const { neighbours } of stretchesOf(runs, (run) => run.level <= level && isSmall(run))) {
+  const most = { bytes: mergeBytesMax(options), micros: retentionMicros / RUNS_PER_LIMIT };
+  const stretches = stretchesOf(runs, ({ level }) => level < LEVEL_FINAL, most);
+  // The newest: older ones may expire first.
+  const full = stretches.findLast(({ neighbours, isFull }) => isFull && neighbours.length >= 2);
+  if (full !== undefined) return { runs: full.neighbours, level: LEVEL_FINAL };
+  for (const { neighbours } of stretches) {
+    for (let level = LEVEL_EARLY; level < LEVEL_FINAL; level += 1) {
       const own = neighbours.filter((run) => run.level === level);
       if (own.length < levelRuns) continue;
-      return { runs: neighbours.slice(0, neighbours.lastIndexOf(own.at(-1) as Run) + 1), level: level + 1 };
+      const [first, last] = [neighbours.indexOf(own[0] as Run), neighbours.indexOf(own.at(-1) as Run)];
+      return { runs: neighbours.slice(first, last + 1), level: level + 1 };
     }
   }
   return undefined;
@@ -122,32 +134,40 @@ function windowsOf(runs: readonly Run[], windowMicros: number): Map<number, Run[
 /** Runs next to each other that may be merged. */
 interface Stretch {
   readonly neighbours: Run[];
-  /** No file could hold the range deletes of these and of the next run. */
+  /** These and the next run would be too much for one. */
   isFull: boolean;
 }
 
-/** Returns the stretches of runs that are free and may be taken, oldest first. */
-function stretchesOf(runs: readonly Run[], mayTake: (run: Run) => boolean): Stretch[] {
+const UNLIMITED = { bytes: Number.POSITIVE_INFINITY, micros: Number.POSITIVE_INFINITY };
+
+/**
+ * Returns the stretches of runs that are free and may be taken, oldest first. One of several runs has no more range deletes than a file
+ * holds, and is within `most` in size and from its first row to its last.
+ */
+function stretchesOf(runs: readonly Run[], mayTake: (run: Run) => boolean, most = UNLIMITED): Stretch[] {
   const stretches: Stretch[] = [];
   let last: Stretch | undefined;
-  let rangeDeletes = 0;
+  let sum = { rangeDeletes: 0, bytes: 0, since: 0 };
   for (const run of runs) {
     if (run.isBusy || !mayTake(run)) {
       last = undefined;
       continue;
     }
-    const own = run.files.reduce((sum, file) => sum + file.rangeDeletes, 0);
-    if (last !== undefined && rangeDeletes + own > RANGE_DELETES_MAX) {
-      last.isFull = true;
-      last = undefined;
-    }
-    if (last === undefined) {
+    const rangeDeletes = run.files.reduce((all, file) => all + file.rangeDeletes, 0);
+    const fits =
+      sum.rangeDeletes + rangeDeletes <= RANGE_DELETES_MAX &&
+      sum.bytes + run.bytes <= most.bytes &&
+      run.run - sum.since <= most.micros;
+    if (last === undefined || !fits) {
+      if (last !== undefined) last.isFull = true;
       last = { neighbours: [], isFull: false };
       stretches.push(last);
-      rangeDeletes = 0;
+      const since = run.files.reduce((least, file) => Math.min(least, file.minTimestamp), run.run);
+      sum = { rangeDeletes: 0, bytes: 0, since };
     }
     last.neighbours.push(run);
-    rangeDeletes += own;
+    sum.rangeDeletes += rangeDeletes;
+    sum.bytes += run.bytes;
   }
   return stretches;
 }

@@ -61,7 +61,7 @@ export interface LogOptions {
   readonly windowMicros: number;
   /** So many runs straight from commits are concatenated before their window closes. */
   readonly levelZeroRuns: number;
-  /** So many small runs of a higher level become one of the next; at least 2. */
+  /** In an open window, so many runs of a higher level become one of the next; at least 2. `Infinity`: none do. */
   readonly levelRuns: number;
   /** A file goes when its newest row is older than this, counted from the last commit. */
   readonly retentionMicros: number;

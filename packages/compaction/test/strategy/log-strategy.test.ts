@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type CompactionFile, inputsOf, type LogOptions, logStrategy, type Plan } from '../../src/index.ts';
 import { delta, stateOf } from './files.ts';
 
-const CLOSED = 15;
+const FINAL = 15;
 
 const plan = logStrategy({ windowMicros: 100, levelZeroRuns: 4, retentionMicros: 500 });
 
@@ -15,16 +15,25 @@ function arrivals(...timestamps: number[]): CompactionFile[] {
   return timestamps.map((run) => delta({ id: `f${run}`, run }));
 }
 
+interface Commit {
+  readonly run: number;
+  readonly bytes: number;
+}
+
+const steady = (commit: number): Commit => ({ run: commit, bytes: 100 });
+
 /** Commits `count` times within a window, and does all that is planned. Returns the most runs there were, and how often a row was written again. */
 function appended(
   options: Partial<LogOptions>,
   count: number,
+  commitOf = steady,
 ): Record<'runs' | 'rewrites' | 'bytes' | 'micros', number> {
   const strategy = logStrategy({ windowMicros: 1e9, ...options });
   let files: CompactionFile[] = [];
   const seen = { runs: 0, rewrites: 0, bytes: 0, micros: 0 };
-  for (let upper = 1; upper <= count; upper += 1) {
-    files.push(...arrivals(upper));
+  for (let commit = 1; commit <= count; commit += 1) {
+    const upper = commitOf(commit).run;
+    files.push(delta({ id: `f${upper}`, ...commitOf(commit) }));
     for (let due = strategy(stateOf(files, { upper })); due.kind !== 'nothing'; ) {
       const inputs = inputsOf(due);
       files = files.filter((file) => !inputs.includes(file));
@@ -32,7 +41,7 @@ function appended(
         const { run, level } = due;
         const bytes = inputs.reduce((sum, file) => sum + file.bytes, 0);
         const minTimestamp = Math.min(...inputs.map((file) => file.minTimestamp));
-        files.push(delta({ id: `${level} ${run}`, run, level, bytes, minTimestamp }));
+        files.push(delta({ id: `${level} ${run} ${bytes}`, run, level, bytes, minTimestamp }));
         seen.rewrites += bytes / 100 / count;
         seen.bytes = Math.max(seen.bytes, bytes);
         seen.micros = Math.max(seen.micros, run - minTimestamp);
@@ -53,9 +62,26 @@ describe('an open window of many commits', () => {
     expect(rewrites).toBe(6);
   });
 
-  it('has no run that takes more than an eighth of a limit with it', () => {
-    expect(appended({ ...fours, bytesMax: 80_000 }, 3000).bytes).toBe(6400);
-    expect(appended({ ...fours, retentionMicros: 800 }, 3000).micros).toBe(63);
+  it('has few runs, none of which takes more than an eighth of a limit with it, however uneven commits are', () => {
+    const limits = { ...fours, bytesMax: 800_000, retentionMicros: 8000 };
+    const bursts = (commit: number): Commit => ({
+      run: commit + 100 * Math.floor((commit - 1) / 4),
+      bytes: 100,
+    });
+    const pauses = (commit: number): Commit => ({ run: commit + 300 * Math.floor(commit / 50), bytes: 100 });
+    const large = (commit: number): Commit => ({ run: commit, bytes: commit % 10 === 0 ? 30_000 : 100 });
+    for (const commitOf of [steady, bursts, pauses, large]) {
+      const { runs, bytes, micros } = appended(limits, 3000, commitOf);
+      expect(runs).toBeLessThan(32);
+      expect(bytes).toBeLessThanOrEqual(100_000);
+      expect(micros).toBeLessThanOrEqual(1000);
+    }
+  });
+
+  it('leaves large runs of higher levels as they are when it closes', () => {
+    const files = [810, 820].map((run) => delta({ id: `f${run}`, run, level: 2 }));
+    expect(logStrategy({ windowMicros: 100, bytesMax: 1500 })(stateOf(files)).kind).toBe('nothing');
+    expect(logStrategy({ windowMicros: 100, bytesMax: 1600 })(stateOf(files)).kind).toBe('merge');
   });
 
   it('merges what was left among the runs of a level, and not what came behind them', () => {
@@ -73,11 +99,11 @@ describe('log families', () => {
     expect(ids(merge)).toEqual(['f810', 'f820']);
     expect(merge).toMatchObject({
       output: 'delta',
-      level: CLOSED,
+      level: FINAL,
       run: 820,
       readable: { horizon: Number.NEGATIVE_INFINITY },
     });
-    const closed = delta({ id: 'closed', run: 820, level: CLOSED, minTimestamp: 810 });
+    const closed = delta({ id: 'closed', run: 820, level: FINAL, minTimestamp: 810 });
     expect(plan(stateOf([closed, ...files.slice(2)], { upper: 905 }))).toEqual({ kind: 'nothing' });
   });
 
@@ -104,13 +130,13 @@ describe('log families', () => {
     const early = delta({ id: 'early', run: 840, level: 1 });
     expect(plan(stateOf([early, ...arrivals(850, 860, 870)], { upper: 870 }))).toEqual({ kind: 'nothing' });
     const merge = plan(stateOf([early, ...arrivals(850, 860, 870, 900)], { upper: 900 }));
-    expect(merge).toMatchObject({ level: CLOSED });
+    expect(merge).toMatchObject({ level: FINAL });
     expect(ids(merge)).toEqual(['early', 'f850', 'f860', 'f870']);
   });
 
   it('expire by the newest row of a file', () => {
-    const straddling = delta({ id: 'straddling', run: 400, minTimestamp: 300, level: CLOSED });
-    const old = delta({ id: 'old', run: 290, minTimestamp: 210, level: CLOSED });
+    const straddling = delta({ id: 'straddling', run: 400, minTimestamp: 300, level: FINAL });
+    const old = delta({ id: 'old', run: 290, minTimestamp: 210, level: FINAL });
     expect(ids(plan(stateOf([straddling, old], { upper: 850 })))).toEqual(['old']);
     expect(plan(stateOf([straddling, old], { upper: 850, pins: [250] }))).toEqual({ kind: 'nothing' });
     expect(ids(plan(stateOf([straddling, old], { upper: 901 })))).toEqual(['old', 'straddling']);
@@ -118,7 +144,7 @@ describe('log families', () => {
 
   it('expire the oldest runs by size, but never the newest', () => {
     const bounded = logStrategy({ windowMicros: 100, bytesMax: 150 });
-    const files = [1, 2, 3].map((index) => delta({ id: `r${index}`, run: index * 100, level: CLOSED }));
+    const files = [1, 2, 3].map((index) => delta({ id: `r${index}`, run: index * 100, level: FINAL }));
     expect(ids(bounded(stateOf(files)))).toEqual(['r1', 'r2']);
     expect(bounded(stateOf(files.slice(2)))).toEqual({ kind: 'nothing' });
   });
@@ -133,7 +159,7 @@ describe('log families', () => {
   it('lose nothing by a split of their shard that would have stayed without it', () => {
     const bounded = logStrategy({ windowMicros: 100, bytesMax: 350 });
     const runs = [1, 2, 3, 4, 5, 6].map((index) =>
-      delta({ id: `r${index}`, run: index * 100, level: CLOSED }),
+      delta({ id: `r${index}`, run: index * 100, level: FINAL }),
     );
     const whole = ids(bounded(stateOf(runs)));
     expect(whole).toEqual(['r1', 'r2', 'r3']);

@@ -30,7 +30,7 @@ export function smallStrategyOf(family: Family, tuning: Tuning): Strategy {
   const inputBytesMax = KV_DEFAULTS.baseBytesMin;
   const strategy =
     family.record.kind === 'log'
-      ? logStrategyOf(family, { inputBytesMax })
+      ? logStrategyOf(family, { inputBytesMax, levelRuns: Number.POSITIVE_INFINITY })
       : deltaStrategy({ ...kvOptions(family, tuning), inputBytesMax });
   return (state) => {
     const plan = strategy(state);

@@ -5,7 +5,8 @@
  * - Everything that the view references stays until the snapshot is closed, whatever compaction, truncation and
  *   garbage collection do.
  * - A snapshot whose pin was lost throws; it never reads on something newer.
- * - Up to its timestamp every shard of the view is settled: reads as of then agree with those of the store, for ever.
+ * - Up to its timestamp every shard of the view is settled: reads as of then agree with those of the store, for ever, but for what
+ *   the limits of a log have removed from that.
  */
 import { ClorthoError, throwIfAborted } from '@clortho/base';
 import {

@@ -37,6 +37,7 @@ function filesOf(name: string, delta: readonly Partial<FileEntry>[]): FamilyFile
     rangeDeletes: 0,
     deletes: 0,
     merges: 0,
+    minTimestamp: file.run,
     ...file,
   }));
   return {
