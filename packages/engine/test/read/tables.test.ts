@@ -18,7 +18,7 @@ it('files that are neither listed nor open are forgotten once they are many; the
     collectors: () => [],
   });
   const findsItsBlock = async (id: string): Promise<boolean> => {
-    const file = { id, content, bytes: content.length, tailBytes: summary.tailBytes } as FileEntry;
+    const file = { id, content, bytes: content.length, tailBytes: summary.tailBytes, blocks: 1 } as FileEntry;
     const before = tables.blockStats.entries;
     await (await tables.open(file)).get(key);
     return tables.blockStats.entries === before;
