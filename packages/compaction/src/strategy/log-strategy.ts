@@ -1,5 +1,5 @@
 /**
- * The strategy of `log` families: arrival windows, concatenated once, dropped whole.
+ * The strategy of `log` families: arrival windows, concatenated, dropped whole.
  *
  *     level 0      straight from commits
  *     level 1      concatenated early, while the window was still open, so that reads stay bounded
@@ -100,7 +100,9 @@ function dueOfMany(runs: readonly Run[], options: LogOptions): Concatenation | u
   const { levelRuns, retentionMicros } = options;
   if (runs.length < levelRuns) return undefined;
   const most = { bytes: mergeBytesMax(options), micros: retentionMicros / RUNS_PER_LIMIT };
-  const stretches = stretchesOf(runs, ({ level }) => level < LEVEL_FINAL, most);
+  // The newest commits stay together: those that a final run had cut off would wait for the end of the window, and hold writers back.
+  const merged = runs.slice(0, runs.findLastIndex(({ level }) => level > 0) + 1);
+  const stretches = stretchesOf(merged, ({ level }) => level < LEVEL_FINAL, most);
   // The newest: older ones may expire first.
   const full = stretches.findLast(({ neighbours, isFull }) => isFull && neighbours.length >= 2);
   if (full !== undefined) return { runs: full.neighbours, level: LEVEL_FINAL };

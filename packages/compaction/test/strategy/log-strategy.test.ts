@@ -78,6 +78,11 @@ describe('an open window of many commits', () => {
     }
   });
 
+  it('makes nothing final among the newest commits: one that was left alone would never be merged', () => {
+    const files = [100, 900, 200, 100, 900].map((bytes, run) => delta({ id: `f${run}`, run, bytes }));
+    expect(logStrategy({ levelRuns: 4, inputBytesMax: 950 })(stateOf(files)).kind).toBe('nothing');
+  });
+
   it('leaves large runs of higher levels as they are when it closes', () => {
     const files = [810, 820].map((run) => delta({ id: `f${run}`, run, level: 2 }));
     expect(logStrategy({ windowMicros: 100, bytesMax: 1500 })(stateOf(files)).kind).toBe('nothing');
