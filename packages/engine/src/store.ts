@@ -68,6 +68,7 @@ import type { Backends } from './open/backends.ts';
 import { checkFamilyOptions } from './open/check-options.ts';
 import { ownedFamilyOptions } from './open/owned-options.ts';
 import type { FamilyOptions, OpenOptions } from './options.ts';
+import { KnownFolds } from './read/known-folds.ts';
 import { KnownGaps } from './read/known-gaps.ts';
 import { KnownRows } from './read/known-rows.ts';
 import { isLive, NO_OPTIONS, Reader, type ReaderContext, readerAt } from './read/reader.ts';
@@ -114,6 +115,8 @@ const CACHE_BYTES = 256 * MIB;
 const ROW_FRACTION = 1 / 8;
 /** So much more is for ranges of keys in which scans found nothing. */
 const GAP_FRACTION = 1 / 128;
+/** And so much for what operands were folded to. */
+const FOLD_FRACTION = 1 / 128;
 const CLOSE_MS_MAX = 120_000;
 const EVERYTHING: KeyInterval = { start: EMPTY_BYTES, end: undefined };
 
@@ -183,6 +186,7 @@ export class Store {
     this.#readerContext = {
       tables: this.#tables,
       known: this.#known,
+      folds: new KnownFolds(cacheBytes * FOLD_FRACTION),
       gaps: new KnownGaps(cacheBytes * GAP_FRACTION, blockBytes),
       turns: new Turns(this.#clock, () => this.#refresher.overdue()),
       clock: this.#clock,

@@ -11,7 +11,7 @@
  * - Timestamps strictly descend (while a backward collection is under way they ascend: it reverses at the end).
  */
 import { EMPTY_BYTES, emptyArray } from '@clortho/base';
-import type { RowKind, RowPosition } from '@clortho/sst';
+import { PUT, type RowKind, type RowPosition } from '@clortho/sst';
 
 /** The versions of one key. One user at a time; {@link VersionGroup.clear} makes it ready for the next key. */
 export class VersionGroup {
@@ -72,6 +72,15 @@ export class VersionGroup {
     this.valueStarts[index] = position.valueStart;
     this.valueEnds[index] = position.valueEnd;
     this.length = index + 1;
+  }
+
+  /** Makes a put of the oldest version, an operand that is known to come to `value`. The bytes are borrowed. */
+  settle(value: Uint8Array): void {
+    const index = this.length - 1;
+    this.kinds[index] = PUT;
+    this.valueBytes[index] = value;
+    this.valueStarts[index] = 0;
+    this.valueEnds[index] = value.length;
   }
 
   /** Keeps the key and forgets its versions. */

@@ -17,19 +17,27 @@ import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } 
 import type { Family } from '../catalog/family.ts';
 import type { Tables } from '../view/tables.ts';
 import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
+import type { KnownFolds } from './known-folds.ts';
 import { rangeDeletesOf } from './range-deletes.ts';
 import { isSuperseded, type ReadTime } from './read-time.ts';
 
 /** What a lookup reads. */
 export class LookupTarget {
   readonly tables: Tables;
+  readonly folds: KnownFolds;
   readonly family: Family;
   readonly files: FamilyFiles;
   readonly time: ReadTime;
 
   /** See the fields. */
-  constructor(tables: Tables, family: Family, files: FamilyFiles, time: ReadTime) {
-    this.tables = tables;
+  constructor(
+    store: Pick<LookupTarget, 'tables' | 'folds'>,
+    family: Family,
+    files: FamilyFiles,
+    time: ReadTime,
+  ) {
+    this.tables = store.tables;
+    this.folds = store.folds;
     this.family = family;
     this.files = files;
     this.time = time;
@@ -120,11 +128,13 @@ export class Lookup {
    * Returns what the key resolves to, BLOCKED if range deletes must be loaded first, or `undefined` if it is absent.
    */
   resolve(): Resolved | undefined | typeof BLOCKED {
-    const { tables, family, files, time } = this.#open();
+    const { tables, folds, family, files, time } = this.#open();
     if (this.#group.length === 0) return undefined;
     const rangeDeletes = rangeDeletesOf(tables, files.delta);
     if (rangeDeletes === BLOCKED) return BLOCKED;
-    return resolveAt(this.#group, time.asOf, family.rulesWith(rangeDeletes), time.expiryAt);
+    const resolved = resolveAt(this.#group, time.asOf, family.rulesWith(rangeDeletes), time.expiryAt);
+    if (resolved?.owned) folds.note(family, this.#key, this.#hash, resolved, this.#group.length);
+    return resolved;
   }
 
   /** Ends the lookup and lets go of what it held. */
@@ -151,13 +161,15 @@ export class Lookup {
   }
 
   #readVersions(cursor: SstCursor): Step {
-    const { asOf } = this.#open().time;
+    const { folds, family, time } = this.#open();
     let step = this.#step;
     for (; step === ROW && this.#isOnKey(cursor); step = cursor.next()) {
       // The buckets of History are in no order: another one may hold the version that was alive.
-      if (cursor.endTimestamp <= asOf) break;
+      if (cursor.endTimestamp <= time.asOf) break;
       if (!this.#group.begun) this.#group.begin(cursor);
       this.#group.push(cursor);
+      const folded = cursor.kind === MERGE && folds.valueAt(family, this.#key, this.#hash, cursor.timestamp);
+      if (folded) this.#group.settle(folded);
       if (this.#isSettled()) break;
     }
     if (step === BLOCKED) {

@@ -31,6 +31,7 @@ import { positionsOf, type StoreView, shardInterval } from '../view/store-view.t
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
 import { GatheredRows } from './gathered-rows.ts';
+import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { LookupTarget } from './lookup.ts';
 import { matchingRows } from './matching-rows.ts';
@@ -56,6 +57,7 @@ const LEAVE_MS = 100;
 /** What a scan stands on. */
 export interface RangeScanContext {
   readonly tables: Tables;
+  readonly folds: KnownFolds;
   readonly gaps: KnownGaps;
   readonly turns: Turns;
   readonly clock: Clock;
@@ -347,7 +349,7 @@ export class RangeScan {
     const { files } = this.#view.shards[position] as ShardState;
     const family = this.#family;
     return new LookupTarget(
-      this.#context.tables,
+      this.#context,
       family,
       files.get(family.record.number) ?? NO_FILES,
       this.#timeOf(position),

@@ -40,7 +40,7 @@ export interface HistorySpan {
 
 /** Yields the versions of `key`, newest first; each value is made when its turn comes. */
 export async function* readHistory(
-  target: LookupTarget,
+  target: Omit<LookupTarget, 'folds'>,
   key: Uint8Array,
   span: HistorySpan,
   signal?: AbortSignal,
@@ -75,7 +75,7 @@ export function checkStillKept({ record }: Family, first: ShardState, later: Sha
 }
 
 async function cursorsFor(
-  { tables, files }: LookupTarget,
+  { tables, files }: Pick<LookupTarget, 'tables' | 'files'>,
   key: Uint8Array,
   span: HistorySpan,
   signal: AbortSignal | undefined,

@@ -46,6 +46,7 @@ import { Pace } from '../pace.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
+import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { isSteady, type KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
@@ -86,6 +87,7 @@ export interface ReaderContext {
   readonly source: ViewSource;
   readonly tables: Tables;
   readonly known: KnownRows;
+  readonly folds: KnownFolds;
   readonly gaps: KnownGaps;
   readonly turns: Turns;
   readonly clock: Clock;
@@ -469,7 +471,7 @@ export class Reader {
   }
 
   #target(state: ShardState, family: Family, time: ReadTime): LookupTarget {
-    return new LookupTarget(this.#context.tables, family, filesOf(state, family), time);
+    return new LookupTarget(this.#context, family, filesOf(state, family), time);
   }
 
   #nowOf(family: Family): number {
