@@ -13,6 +13,7 @@
  * - No version is dropped by a merge: rows of log families stay until their file expires.
  * - A file expires by its *newest* row, oldest run first, so that a tombstone never goes before what it masks.
  */
+import { ClorthoError } from '@clortho/base';
 import { RANGE_DELETES_MAX } from '@clortho/sst';
 import type { CompactionFile } from './compaction-file.ts';
 import { LOG_DEFAULTS, type LogOptions } from './options.ts';
@@ -25,9 +26,18 @@ const LEVEL_FINAL = 15;
 /** Runs expire whole: of a log that is limited, a merge takes such a part, or two runs. */
 const RUNS_PER_LIMIT = 8;
 
-/** Returns the strategy of a `log` family. */
+/**
+ * Returns the strategy of a `log` family.
+ *
+ * @throws {ClorthoError} `CLORTHO_INVALID` if `levelRuns` is below 2.
+ */
 export function logStrategy(options: Partial<LogOptions> = {}): Strategy {
   const settings = { ...LOG_DEFAULTS, ...options };
+  if (!(settings.levelRuns >= 2))
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `a level has at least two runs: levelRuns=${settings.levelRuns}`,
+    );
   return (state) => pickExpired(state, settings) ?? pickWindow(state, settings) ?? NOTHING;
 }
 

@@ -40,6 +40,8 @@ export async function splitShard(
     const facts = `registers=${manifest.registers.name}`;
     throw new ClorthoError('CLORTHO_UNSUPPORTED', `a split changes several registers at once: ${facts}`);
   }
+  // Turns are remembered for every number that has had one.
+  if (stateOfShard(keeper.view, shard) === undefined) checkSplit((await keeper.readMap()).map, shard, key);
   const trySplit = async (): Promise<SplitResult | 'lost'> => {
     const versioned = await keeper.readMap();
     const view = await keeper.refresh();
