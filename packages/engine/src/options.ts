@@ -197,7 +197,7 @@ export interface Tuning {
   readonly headFileBytes?: number | undefined;
   /** Bytes that compaction may read and write per second, all jobs together. Not limited by default. */
   readonly bytesPerSecond?: number | undefined;
-  /** Files from a commit of at least this size, with keys of their own, go into base without a merge; 8 MiB. */
+  /** Files from a commit of at least this size, with keys of their own, go into base without a merge, unless a filter has to see them; 8 MiB. */
   readonly moveBytes?: number | undefined;
   /** Worker threads of compaction; one less than there are processors, 3 at most. Zero compacts on the caller's thread. */
   readonly threads?: number | undefined;

@@ -206,3 +206,53 @@ it('a module is that of the working directory at the opening, also for a worker 
   await store.compact();
   expect(text(await store.get('k'))).toBe('c');
 });
+
+describe('what a row filter has let go of keys that ascend', () => {
+  /** One row in twenty stays; the others live for 5 ms. */
+  const filter: RowFilter = {
+    name: 'most',
+    version: 1,
+    keep: (_, value, timestamp) => value[0] === 0 || timestamp + 5000,
+  };
+  const tuning = { threads: 0, fileBytes: 2 ** 15, baseBytes: 2 ** 14, moveBytes: 1, headFileBytes: 0 };
+
+  /** Writes 100 rows a millisecond, for 100 ms; returns what counts the rows in files. */
+  async function rowsAfter(prefix: string, options: OpenOptions, settle: (store: Store) => Promise<unknown>) {
+    const store = await openWith(
+      newBackends(),
+      { filter, codec: 'none', retention: { keepMs: 5 } },
+      { ...options, tuning },
+    );
+    for (let ms = 1; ms <= 100; ms += 1) {
+      const rows = Array.from({ length: 100 }, (_, row) => {
+        const key = `${prefix}${String(100 * ms + row).padStart(6, '0')}`;
+        return { type: 'put', key, value: new Uint8Array(100).fill(row % 20), family: 'f' } as const;
+      });
+      await store.write(rows, { timestamp: 1000 * ms });
+      await settle(store);
+    }
+    expect(await rowsOf(store.scan({ family: 'f' }))).toHaveLength(500 + 5 * 95);
+    expect(await rowsOf(store.scan({ family: 'f', asOf: 95_000 }))).toHaveLength(475 + 5 * 95);
+    expect(await store.verify()).toMatchObject({ findings: [] });
+    onTestFinished(() => store.close());
+    return async () => {
+      const files = (await store.stats()).shards.flatMap(({ families }) =>
+        families.flatMap(({ entries }) => entries),
+      );
+      return files.reduce((sum, { rows }) => sum + rows, 0);
+    };
+  }
+
+  /** Readable times need 1,450 of the 10,000 rows. */
+  const isAboutNeeded = (rows: number): boolean => rows >= 1450 && rows < 2.5 * 1450;
+
+  it.each(['', 'long'.repeat(20)])('gives its space back on demand: prefix=%s', async (prefix) => {
+    const rows = await rowsAfter(prefix, {}, (store) => store.compact());
+    expect(await rows()).toSatisfy(isAboutNeeded);
+  });
+
+  it('does so in the background, too', async () => {
+    const rows = await rowsAfter('', { compaction: 'auto' }, async () => undefined);
+    await expect.poll(rows, { timeout: 10_000 }).toSatisfy(isAboutNeeded);
+  });
+});

@@ -23,11 +23,11 @@ import { decodeRecord, encodeBody, encodeListRecord, encodeRecord, type RecordKi
 import type { Segment, SegmentReference } from './segment.ts';
 
 /** A shard's head register. */
-export const HEAD_RECORD: RecordKind = { magic: 'CLhd', version: 2, oldestVersion: 1, name: 'shard head' };
+export const HEAD_RECORD: RecordKind = { magic: 'CLhd', version: 3, oldestVersion: 1, name: 'shard head' };
 /** A checkpoint segment object. */
 export const SEGMENT_RECORD: RecordKind = {
   magic: 'CLck',
-  version: 2,
+  version: 3,
   oldestVersion: 1,
   name: 'checkpoint segment',
 };
@@ -77,10 +77,11 @@ function packHead(head: Head): unknown[] {
   ];
 }
 
-/** What holds no content is as it was before there was any: older versions of this code read it. */
+/** What has none of the later fields is as it was before there were any: older versions of this code read it. */
 function leastVersion(kind: RecordKind, edits: readonly Pick<Edit, 'added'>[]): RecordKind {
-  const hasContent = edits.some(({ added }) => added.some(({ content }) => content !== undefined));
-  return hasContent ? kind : { ...kind, version: 1 };
+  const has = (field: 'content' | 'medianExpiry'): boolean =>
+    edits.some(({ added }) => added.some((file) => file[field] !== undefined));
+  return has('medianExpiry') ? kind : { ...kind, version: has('content') ? 2 : 1 };
 }
 
 /** An edit stands in up to as many heads as a tail has edits: it is encoded once. */
@@ -239,13 +240,18 @@ function packFile(file: FileEntry): unknown[] {
       ...(file.uniform ? [] : [file.minTimestamp, file.maxTimestamp]),
       ...(file.tier === 'history' ? [file.minEndTimestamp, file.maxEndTimestamp] : []),
     ],
-    ...(file.content === undefined ? [] : [file.content]),
+    ...packLaterFields(file),
   ];
 }
 
+function packLaterFields({ content, medianExpiry }: FileEntry): unknown[] {
+  if (medianExpiry !== undefined) return [content ?? null, medianExpiry];
+  return content === undefined ? [] : [content];
+}
+
 function unpackFile(value: unknown, name: string): FileEntry {
-  const hasContent = Array.isArray(value) && value.length === FILE_FIELDS + 1;
-  const fields = new FieldReader(value, hasContent ? FILE_FIELDS + 1 : FILE_FIELDS, name);
+  const more = Array.isArray(value) ? value.length - FILE_FIELDS : 0;
+  const fields = new FieldReader(value, FILE_FIELDS + (more === 1 || more === 2 ? more : 0), name);
   // Fields are read in order into one literal: a checkpoint has many entries, and spreading each costs more than
   // everything else about it.
   const entry = {
@@ -270,6 +276,7 @@ function unpackFile(value: unknown, name: string): FileEntry {
     minEndTimestamp: Number.MAX_SAFE_INTEGER,
     maxEndTimestamp: Number.MAX_SAFE_INTEGER,
     content: undefined as Uint8Array | undefined,
+    medianExpiry: undefined as number | undefined,
   };
   const hasEnds = entry.tier === 'history';
   const times = fields.fields((entry.uniform ? 0 : 2) + (hasEnds ? 2 : 0));
@@ -279,6 +286,10 @@ function unpackFile(value: unknown, name: string): FileEntry {
     entry.minEndTimestamp = times.integer();
     entry.maxEndTimestamp = times.integer();
   }
-  if (hasContent) entry.content = fields.bytes();
+  if (more === 1) entry.content = fields.bytes();
+  if (more === 2) {
+    entry.content = fields.optionalBytes();
+    entry.medianExpiry = fields.integer();
+  }
   return entry;
 }

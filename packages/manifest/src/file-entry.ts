@@ -42,6 +42,8 @@ export interface FileEntry {
   readonly statistics: Readonly<Record<string, Uint8Array>>;
   /** All bytes of a small file, which has no object then. Nobody may change them. */
   readonly content?: Uint8Array | undefined;
+  /** From when on a row filter has let go half of its bytes, about: a hint for compaction. Absent: never, or it is not known. */
+  readonly medianExpiry?: number | undefined;
 }
 
 /** Names a file to remove: where it stands, so that removing does not search every tier. */
@@ -83,6 +85,7 @@ export function fileWith(file: FileEntry, changes?: Partial<FileEntry>): FileEnt
     minEndTimestamp: file.minEndTimestamp,
     maxEndTimestamp: file.maxEndTimestamp,
     content: file.content,
+    medianExpiry: file.medianExpiry,
   } satisfies Required<FileEntry>;
   return Object.assign(copy, changes);
 }

@@ -103,7 +103,7 @@ describe('heads', () => {
 
   it('refuse a newer format, and a record of another kind', () => {
     const body = decodeRecord(HEAD_RECORD, encodeHead(head), 'here');
-    const newer = encodeRecord({ ...HEAD_RECORD, version: 3 }, body);
+    const newer = encodeRecord({ ...HEAD_RECORD, version: 4 }, body);
     expect(codeOf(() => decodeHead(newer, 'here'))).toBe('CLORTHO_UNSUPPORTED');
     const other = encodeSegment(STORE, 7, segment);
     expect(codeOf(() => decodeHead(other, 'here'))).toBe('CLORTHO_CORRUPT');
@@ -169,7 +169,7 @@ describe('segments', () => {
 
   it('refuse a newer format', () => {
     const body = decodeRecord(SEGMENT_RECORD, encodeSegment(STORE, 7, segment), 'here');
-    const newer = encodeRecord({ ...SEGMENT_RECORD, version: 3 }, body);
+    const newer = encodeRecord({ ...SEGMENT_RECORD, version: 4 }, body);
     expect(codeOf(() => decodeSegment(newer, 'here'))).toBe('CLORTHO_UNSUPPORTED');
   });
 

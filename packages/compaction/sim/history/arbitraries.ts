@@ -6,6 +6,7 @@
  *     parts       files of one key beside files of several, merged in ranges
  *     fleeting    rows of short lives, and horizons near their ends
  *     times       horizons, pins and drops that overlap, over little data
+ *     filtered    files of several keys, some of which a filter lets go, merged for that while others write and split
  *     anything    all of that
  */
 import fc from 'fast-check';
@@ -28,6 +29,7 @@ interface Profile {
   readonly furtherMax: number;
   /** Times to live. */
   readonly lives: readonly (number | undefined)[];
+  readonly keeps: readonly Setting['keeps'][];
   readonly partBytes: readonly number[];
   readonly stepsMax: number;
 }
@@ -52,6 +54,7 @@ const NO_STEPS: Weights = {
 
 const ANYTHING: Profile = {
   weight: 3,
+  keeps: [undefined, undefined, undefined, 'what a filter keeps', 'versions', 'no timestamps'],
   keys: [0, 0, 0, 0, 1, 1, 2, 3],
   processes: [0, 0, 0, 1],
   shards: [0, 0, 1, 2],
@@ -157,6 +160,28 @@ const PROFILES: readonly Profile[] = [
     choices: { strategy: 2, manual: 1, delta: 1, base: 5, history: 1, drop: 4, move: 1 },
     stepsMax: 24,
   },
+  {
+    ...ANYTHING,
+    weight: 1,
+    keeps: ['what a filter keeps'],
+    keys: [0, 1, 2, 3],
+    steps: {
+      ...NO_STEPS,
+      commit: 10,
+      compact: 24,
+      look: 2,
+      finish: 4,
+      horizon: 8,
+      pin: 1,
+      split: 1,
+    },
+    choices: { strategy: 6, manual: 1, delta: 0, base: 1, history: 0, drop: 0, move: 0 },
+    kinds: ['put'],
+    furtherMax: 12,
+    lives: [undefined],
+    partBytes: [1_000_000],
+    stepsMax: 80,
+  },
 ];
 
 const seldom = fc.constantFrom(false, false, false, true);
@@ -173,17 +198,10 @@ export const schedules: fc.Arbitrary<Schedule> = fc.oneof(
   })),
 );
 
-function settingOf({ lives, partBytes }: Profile): fc.Arbitrary<Setting> {
+function settingOf({ keeps, lives, partBytes }: Profile): fc.Arbitrary<Setting> {
   const fileBytes = fc.constantFrom(1, 10_000);
   const setting = fc.record({
-    keeps: fc.constantFrom(
-      undefined,
-      undefined,
-      undefined,
-      'what a filter keeps',
-      'versions',
-      'no timestamps',
-    ),
+    keeps: fc.constantFrom(...keeps),
     moveBytes: fc.constantFrom(undefined, undefined, 1),
     ttl: fc.constantFrom(...lives),
     fileBytes: fc.tuple(fileBytes, fileBytes),

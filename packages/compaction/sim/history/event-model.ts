@@ -19,9 +19,10 @@ export interface Entry {
 /** A row filter of the model: says of a value of a time until when it is there. */
 export type Keep = (value: string, timestamp: number) => boolean | number;
 
-/** Of ten values, one is never there, two are for a short time. */
+/** Of ten values, one is never there, two are for a short time, three for a longer one. */
 export const keepSome: Keep = (value, timestamp) => {
   const serial = Number(value[0]);
+  if (serial >= 7) return timestamp + 3 * (serial - 6);
   return serial === 0 ? false : serial === 3 ? timestamp + 2 : serial === 6 ? timestamp + 5 : true;
 };
 

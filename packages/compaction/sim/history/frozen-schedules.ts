@@ -157,6 +157,23 @@ export const frozenSchedules: Readonly<Record<string, Schedule>> = {
     setting: { ...KEPT, keeps: 'what a filter keeps' },
     steps: [put(0, 1), put(2, 3), put(0), horizon(3), base(2)],
   },
+  'a file that a filter has let go half of keeps its other half': {
+    setting: { ...KEPT, keeps: 'what a filter keeps' },
+    steps: [
+      put(0, 1, 2, 3),
+      put(0, 1),
+      put(0, 1, 2),
+      base(2),
+      { ...put(3), gap: 4 },
+      horizon(8),
+      compact({ by: 'drop' }),
+      compact({ by: 'strategy' }),
+    ],
+  },
+  'a put that ends right above the horizon goes to History': {
+    setting: KEPT,
+    steps: [put(0), put(0), horizon(1), base(1)],
+  },
   'of files that share a key, the oldest moves': {
     setting: KEPT,
     steps: [put(0), put(0), compact({ by: 'move' }), compact({ by: 'move' })],

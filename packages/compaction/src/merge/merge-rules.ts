@@ -30,6 +30,12 @@ export interface RowSink {
   ): void;
 }
 
+/** Receives the rows of Current. */
+export interface CurrentSink extends RowSink {
+  /** Takes in from when on the row that was appended last, of so many bytes, has expired; `NEVER` if it stays. */
+  noteExpiry(expiry: number, bytes: number): void;
+}
+
 /**
  * Tells whether a version `[timestamp, end)` must stay: a readable time needs it, or `newer`, the versions of its key
  * that are known to be newer, are fewer than histories list.

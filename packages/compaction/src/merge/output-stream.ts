@@ -21,8 +21,9 @@ import {
 import type { Tier } from '../strategy/compaction-file.ts';
 import { compareUppers } from '../strategy/overlap.ts';
 import { clipRangeDeletes } from '../versions/clip-range-deletes.ts';
+import { ExpirySample } from './expiry-sample.ts';
 import type { MergeOutput } from './merge-job.ts';
-import type { RowSink } from './merge-rules.ts';
+import type { CurrentSink } from './merge-rules.ts';
 import { rangeDeleteFences } from './range-delete-fences.ts';
 
 const MEASUREMENTS_PER_FILE = 64;
@@ -57,7 +58,7 @@ export interface StreamIdentity {
 type Key = Pick<RowPosition, 'keyBytes' | 'keyStart' | 'keyEnd'>;
 
 /** Writes one sequence of files. */
-export class OutputStream implements RowSink {
+export class OutputStream implements CurrentSink {
   readonly #settings: StreamSettings;
   readonly #identity: StreamIdentity;
   #writer: SstWriter | undefined;
@@ -74,6 +75,8 @@ export class OutputStream implements RowSink {
   /** Raw bytes appended since the writer was last asked for its size, which costs more than counting. */
   #unmeasured = 0;
   #isFull = false;
+  /** Of the file in progress, if expiries are noted. */
+  #expiries: ExpirySample | undefined;
   /** The first fence above the first key of the file in progress, or of the next one. */
   #fence = 0;
   /** Where files end for their range deletes, also those without rows: what is above `#lower`, the next one last. */
@@ -158,6 +161,11 @@ export class OutputStream implements RowSink {
     this.#measure(keyEnd - keyStart + valueEnd - valueStart);
   }
 
+  noteExpiry(expiry: number, bytes: number): void {
+    this.#expiries ??= new ExpirySample();
+    this.#expiries.add(expiry, bytes);
+  }
+
   /** Begins a file with the row of a key. */
   #begin(first: Key): SstWriter {
     this.#passFences(first);
@@ -213,6 +221,8 @@ export class OutputStream implements RowSink {
     invariant(writer !== undefined || boundary === next, 'range deletes end no file that is empty');
     if (writer === undefined) return undefined;
     const hasRows = this.#writer !== undefined;
+    const medianExpiry = this.#expiries?.median();
+    this.#expiries = undefined;
     this.#writer = undefined;
     this.#isFull = false;
     this.#unmeasured = 0;
@@ -243,6 +253,7 @@ export class OutputStream implements RowSink {
         maxTimestamp: summary.maxTimestamp,
         minEndTimestamp: summary.minEndTimestamp,
         maxEndTimestamp: summary.maxEndTimestamp,
+        medianExpiry,
         uniform: false,
       },
       summary,

@@ -17,14 +17,19 @@ import { NEVER, PUT, VALUE_BYTES_MAX } from '@clortho/sst';
 import { LifeValues } from '../versions/life-values.ts';
 import { type Life, livesOf } from '../versions/lives-of.ts';
 import type { VersionGroup } from '../versions/version-group.ts';
-import { isKept, type MergeRules, type RowSink } from './merge-rules.ts';
+import { type CurrentSink, isKept, type MergeRules, type RowSink } from './merge-rules.ts';
 
 /**
  * Appends the group's base rows to `current` and `history`.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if operands must be folded and `rules` has no operator, or what they come to is too large.
  */
-export function reduceBase(group: VersionGroup, rules: MergeRules, current: RowSink, history: RowSink): void {
+export function reduceBase(
+  group: VersionGroup,
+  rules: MergeRules,
+  current: CurrentSink,
+  history: RowSink,
+): void {
   if (isLonePut(group, rules)) {
     const timestamp = group.timestamps[0] as number;
     current.append(
@@ -69,6 +74,8 @@ export function reduceBase(group: VersionGroup, rules: MergeRules, current: RowS
       valueStart,
       valueEnd,
     );
+    if (isCurrent && rules.filter !== undefined)
+      current.noteExpiry(life.expiry, 1 + group.keyEnd - group.keyStart + valueEnd - valueStart);
   }
 }
 

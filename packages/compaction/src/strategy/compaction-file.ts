@@ -42,6 +42,8 @@ export interface CompactionFile {
   /** Over rows; `NEVER` for rows without an end. */
   readonly minEndTimestamp: number;
   readonly maxEndTimestamp: number;
+  /** Current, merged under a row filter: from when on half of its bytes have expired, about. Absent: never, or it is not known. */
+  readonly medianExpiry?: number | undefined;
   /** Rows carry no timestamps: all of them, and the range deletes, have `run`. */
   readonly uniform: boolean;
   /** All bytes of a file that has no object. Merges read it like any other. */

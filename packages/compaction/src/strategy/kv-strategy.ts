@@ -3,13 +3,15 @@
  * Current and History.
  *
  * Order of decisions: what costs nothing (drops, moves), what keeps reads bounded (base when delta is half of it, then the
- * runs of delta), what keeps old reads bounded (History windows), what is worth doing while nobody writes.
+ * runs of delta), what keeps old reads bounded (History windows), what frees space that a row filter has let go, what is worth doing while
+ * nobody writes.
  */
 import { KV_DEFAULTS, type KvOptions } from './options.ts';
 import { pickAtRest } from './pick-at-rest.ts';
 import { pickBase, planWholeBase } from './pick-base.ts';
 import { pickDelta } from './pick-delta.ts';
 import { pickDrops } from './pick-drops.ts';
+import { pickFiltered } from './pick-filtered.ts';
 import { pickHistory } from './pick-history.ts';
 import { pickMoves } from './pick-moves.ts';
 import { type CompactionState, type DropPlan, NOTHING, type Strategy } from './plan.ts';
@@ -23,6 +25,7 @@ export function kvStrategy(options: Partial<KvOptions> = {}): Strategy {
     pickBase(state, settings) ??
     pickDelta(state, settings) ??
     pickHistory(state, settings) ??
+    pickFiltered(state, settings) ??
     pickAtRest(state, settings) ??
     NOTHING;
 }
@@ -35,7 +38,7 @@ export function deltaStrategy(options: Partial<KvOptions> = {}): Strategy {
 
 /**
  * Returns the strategy of an explicit compaction of a `kv` family: drops, then everything in delta goes into base,
- * then what is due in History, then nothing. With `full`, all Current files are rewritten along with the delta, not
+ * then what is due in History and for a row filter, then nothing. With `full`, all Current files are rewritten along with the delta, not
  * only the overlapping ones.
  */
 export function manualStrategy(options: Partial<KvOptions> & { readonly full?: boolean } = {}): Strategy {
@@ -45,6 +48,7 @@ export function manualStrategy(options: Partial<KvOptions> & { readonly full?: b
     (options.full === true ? undefined : pickMoves(state, settings)) ??
     planWholeBase(state, settings, options.full ?? false) ??
     pickHistory(state, settings) ??
+    pickFiltered(state, settings) ??
     NOTHING;
 }
 

@@ -158,11 +158,17 @@ function weightOf({ deltaBytes, current }: BasePart): number {
   return deltaBytes / Math.max(1, bytesOf(current));
 }
 
-function planBase(state: CompactionState, options: KvOptions, part: BasePart, reason: string): MergePlan {
+/** Returns the merge of a part into base. */
+export function planBase(
+  state: CompactionState,
+  options: KvOptions,
+  part: Omit<BasePart, 'deltaBytes'>,
+  reason: string,
+): MergePlan {
   const { range, delta, current } = part;
   const inputs = [...delta, ...current];
   const isInput = new Set(inputs);
-  const run = greatest(delta, 'run');
+  const run = delta.length === 0 ? 0 : greatest(delta, 'run');
   return {
     kind: 'merge',
     inputs,

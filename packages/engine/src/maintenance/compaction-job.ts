@@ -104,7 +104,7 @@ export async function runMerge(
     }),
     givesReads: true,
     emit: async ({ chunks, file, summary }) => {
-      const { tier, level, run: age } = file;
+      const { tier, level, run: age, medianExpiry } = file;
       const bounds = { lower: lowerBound(file.lower), upper: file.upper && shortenUpper(file.upper) };
       const place = { family: family.record.number, tier, level, run: age, uniform: file.uniform };
       await rate.spend(summary.bytes, signal);
@@ -113,7 +113,7 @@ export async function runMerge(
         first !== undefined && chunks.length === 1 ? first : await copyInTurns(chunks, manifest.clock);
       const entry = await outputs.add(
         bytes,
-        (id) => fileWith(fileEntryOf(summary, { id, ...place }), bounds),
+        (id) => fileWith(fileEntryOf(summary, { id, ...place }), { ...bounds, medianExpiry }),
         signal,
       );
       // The output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.

@@ -49,6 +49,8 @@ function kvOptions({ record }: Family, tuning: Tuning): Parameters<typeof kvStra
     ...(baseBytes === undefined ? {} : { baseBytesMin: baseBytes }),
     ...(partBytes === undefined ? {} : { partBytesMax: partBytes }),
     ...(moveBytes === undefined ? {} : { moveBytesMin: moveBytes }),
+    // Only a merge finds out when the rows of a file expire.
+    ...(record.filter === undefined ? {} : { moveBytesMin: Number.POSITIVE_INFINITY }),
     historyFileBytesMax: Math.max(KV_DEFAULTS.historyFileBytesMax, 1.25 * fileBytes),
     versions: record.keepVersions,
     forgetTimestamps: record.forgetTimestamps,

@@ -87,6 +87,7 @@ export const entries: fc.Arbitrary<FileEntry> = fc
       { maxKeys: 2, noNullPrototype: true },
     ),
     content: fc.option(fc.uint8Array({ maxLength: 20 }), { nil: undefined }),
+    medianExpiry: fc.option(moment, { nil: undefined, freq: 2 }),
   })
   .map((entry) => ({
     ...entry,

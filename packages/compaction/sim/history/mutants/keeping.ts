@@ -72,6 +72,17 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
+    name: 'a file that a filter has let go half of is dropped whole',
+    rule: FILTER,
+    edits: [
+      {
+        file: 'src/strategy/pick-filtered.js',
+        find: 'return planBase(',
+        replace: "return { kind: 'drop', files: [all.find(isDue)], reason: '' } ?? planBase(",
+      },
+    ],
+  },
+  {
     name: 'a file moves past older rows of its keys',
     rule: MOVES,
     edits: [{ file: PICK_MOVES, find: 'older.add(file);', replace: ';' }],
