@@ -216,8 +216,8 @@ describe('what a row filter has let go of keys that ascend', () => {
   };
   const tuning = { threads: 0, fileBytes: 2 ** 15, baseBytes: 2 ** 14, moveBytes: 1, headFileBytes: 0 };
 
-  /** Writes 100 rows a millisecond, for 100 ms; returns what counts the rows in files. */
-  async function rowsAfter(prefix: string, options: OpenOptions, settle: (store: Store) => Promise<unknown>) {
+  /** Writes 100 rows a millisecond, for 100 ms. */
+  async function written(prefix: string, options: OpenOptions, settle: (store: Store) => Promise<unknown>) {
     const store = await openWith(
       newBackends(),
       { filter, codec: 'none', retention: { keepMs: 5 } },
@@ -235,24 +235,71 @@ describe('what a row filter has let go of keys that ascend', () => {
     expect(await rowsOf(store.scan({ family: 'f', asOf: 95_000 }))).toHaveLength(475 + 5 * 95);
     expect(await store.verify()).toMatchObject({ findings: [] });
     onTestFinished(() => store.close());
-    return async () => {
-      const files = (await store.stats()).shards.flatMap(({ families }) =>
-        families.flatMap(({ entries }) => entries),
-      );
-      return files.reduce((sum, { rows }) => sum + rows, 0);
-    };
+    return store;
   }
 
   /** Readable times need 1,450 of the 10,000 rows. */
   const isAboutNeeded = (rows: number): boolean => rows >= 1450 && rows < 2.5 * 1450;
 
   it.each(['', 'long'.repeat(20)])('gives its space back on demand: prefix=%s', async (prefix) => {
-    const rows = await rowsAfter(prefix, {}, (store) => store.compact());
-    expect(await rows()).toSatisfy(isAboutNeeded);
+    const store = await written(prefix, {}, (store) => store.compact());
+    expect(await rowsIn(store)).toSatisfy(isAboutNeeded);
   });
 
   it('does so in the background, too', async () => {
-    const rows = await rowsAfter('', { compaction: 'auto' }, async () => undefined);
-    await expect.poll(rows, { timeout: 10_000 }).toSatisfy(isAboutNeeded);
+    const store = await written('', { compaction: 'auto' }, async () => undefined);
+    await expect.poll(() => rowsIn(store), { timeout: 10_000 }).toSatisfy(isAboutNeeded);
+  });
+
+  /** Returns a store with 3,000 rows in Current and a horizon of 0. Of the first so many, nineteen in twenty have expired. */
+  async function expired(
+    backends: Backends,
+    options: OpenOptions,
+    prefix = '',
+    mortal = 3000,
+  ): Promise<Store> {
+    const store = await openWith(
+      backends,
+      { filter, codec: 'none' },
+      { ...options, tuning: { ...tuning, partBytes: 2 ** 16 } },
+    );
+    onTestFinished(() => store.close());
+    const rows = Array.from({ length: 3000 }, (_, row) => {
+      const value = new Uint8Array(100).fill(row < mortal ? row % 20 : 0);
+      return { type: 'put', key: `${prefix}${String(row).padStart(4, '0')}`, value, family: 'f' } as const;
+    });
+    await store.write(rows, { timestamp: 1 });
+    await store.put('later', '', { timestamp: 10_000 });
+    await store.compact();
+    return store;
+  }
+
+  it('is gone when a compaction on demand ends, although the background came first', async () => {
+    const store = await expired(newBackends(), { compaction: 'auto' });
+    await store.truncateHistory(10_000);
+    await store.compact();
+    expect(await rowsIn(store)).toBe(150 + 1);
+  });
+
+  it('leaves files of long keys in order', async () => {
+    const store = await expired(newBackends(), {}, 'long'.repeat(20), 2000);
+    await store.truncateHistory(10_000);
+    await store.compact();
+    expect(await store.verify()).toMatchObject({ findings: [] });
+    expect(await rowsIn(store)).toBe(100 + 1000 + 1);
+  });
+
+  it('is left to others by a handle without the filter', async () => {
+    const backends = newBackends();
+    await (await expired(backends, {})).truncateHistory(10_000);
+    const store = await open('memory:', { ...external, ...backends });
+    await store.compact();
+    expect(await rowsIn(store)).toBe(3000 + 1);
+    await store.close();
   });
 });
+
+async function rowsIn(store: Store): Promise<number> {
+  const families = (await store.stats()).shards.flatMap((shard) => shard.families);
+  return families.flatMap(({ entries }) => entries).reduce((sum, { rows }) => sum + rows, 0);
+}

@@ -62,6 +62,20 @@ describe('a key with many operands', () => {
     await close();
   });
 
+  it('counts only those that a log still keeps, and in a snapshot those that it kept then', async () => {
+    const { writer, close } = await handles({ kind: 'log', log: { retainMs: 1 } });
+    for (let time = 1; time <= 10; time += 1) await add(writer, 'o', time);
+    for (let time = 1001; time <= 1010; time += 1) await add(writer, 'n', time);
+    await add(writer, 'n', 1500);
+    const snapshot = await writer.snapshot();
+    const all = text(await snapshot.get('k'));
+    await writer.compact();
+    expect(text(await writer.get('k'))).toBe('n'.repeat(11));
+    expect([all, text(await snapshot.get('k'))]).toEqual(Array(2).fill('o'.repeat(10) + 'n'.repeat(11)));
+    await snapshot.close();
+    await close();
+  });
+
   it('is another one in another family', async () => {
     const { writer, close } = await handles();
     for (let timestamp = 1; timestamp <= 10; timestamp += 1) {

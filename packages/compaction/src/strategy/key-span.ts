@@ -10,7 +10,7 @@
  */
 import { compareBytes } from '@clortho/base';
 import type { KeyRange } from '../versions/clip-range-deletes.ts';
-import { isAtOrBelow } from './overlap.ts';
+import { compareUppers, isAtOrBelow } from './overlap.ts';
 
 /** Positions `[start, end)`. */
 export type Span = readonly [start: number, end: number];
@@ -37,4 +37,14 @@ function bisect(ranges: readonly KeyRange[], holds: (range: KeyRange) => boolean
     else low = middle + 1;
   }
   return low;
+}
+
+/** Returns the least range that has all keys of one range or more. */
+export function coverOf(ranges: readonly KeyRange[]): KeyRange {
+  let { lower, upper } = ranges[0] as KeyRange;
+  for (const range of ranges) {
+    if (compareBytes(range.lower, lower) < 0) ({ lower } = range);
+    if (compareUppers(range.upper, upper) > 0) ({ upper } = range);
+  }
+  return { lower, upper };
 }

@@ -32,6 +32,8 @@ export interface KvOptions {
   readonly forgetTimestamps: boolean;
   /** Files of at least this size move to Current without a merge where nothing else has their keys. */
   readonly moveBytesMin: number;
+  /** Files of Current are merged when a row filter has let go half of them: `false` where the filter is not at hand. */
+  readonly mergesFiltered: boolean;
 }
 
 const HOUR_MICROS = 3_600_000_000;
@@ -53,6 +55,7 @@ export const KV_DEFAULTS: KvOptions = {
   versions: 0,
   forgetTimestamps: false,
   moveBytesMin: 8 * 1024 * 1024,
+  mergesFiltered: true,
 };
 
 /** Options of the strategy for `log` families. */

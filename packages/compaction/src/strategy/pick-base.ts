@@ -11,9 +11,9 @@
  *   are fences.
  * - Ranges of merges that run side by side are disjoint; an input may then be shared, each takes its part of it.
  */
-import { EMPTY_BYTES } from '@clortho/base';
 import { type BasePart, baseParts } from './base-parts.ts';
 import type { CompactionFile } from './compaction-file.ts';
+import { coverOf } from './key-span.ts';
 import type { KvOptions } from './options.ts';
 import { pickDelta } from './pick-delta.ts';
 import type { CompactionState, MergePlan } from './plan.ts';
@@ -147,12 +147,11 @@ function freeParts(
 ): BasePart[] {
   const written = new TakenKeys((state.intoBase ?? []).map((job) => job.range));
   return baseParts(runs, current, partBytesMax, isFreeing).filter(
-    ({ range, current: inside }) =>
-      !written.meets(range ?? ALL_KEYS) && !inside.some((file) => isReplaced(state, file)),
+    ({ range, delta, current: inside }) =>
+      !written.meets(range ?? coverOf([...delta, ...inside])) &&
+      !inside.some((file) => isReplaced(state, file)),
   );
 }
-
-const ALL_KEYS = { lower: EMPTY_BYTES, upper: undefined };
 
 function weightOf({ deltaBytes, current }: BasePart): number {
   return deltaBytes / Math.max(1, bytesOf(current));

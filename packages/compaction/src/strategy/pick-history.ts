@@ -23,7 +23,7 @@ import { depthOf, overlappingOnly } from './overlap.ts';
 import type { CompactionState, MergePlan } from './plan.ts';
 import { archivedUpTo, readableOf } from './readable.ts';
 import { busyFiles, bytesOf, filesOf, greatest } from './runs.ts';
-import { TakenKeys } from './taken-keys.ts';
+import { clustersOf } from './taken-keys.ts';
 
 /** Additions to a closed window are merged with what they overlap when they are this fraction of it. */
 const WORTHWHILE_FRACTION = 0.25;
@@ -72,7 +72,7 @@ function windowsOf(state: CompactionState, options: KvOptions): [HistoryWindow, 
 
 /** Returns files that are linked by keys they share, and that are worth a merge: first those with the lowest keys. */
 function oneCluster(files: readonly CompactionFile[]): CompactionFile[] | undefined {
-  for (const cluster of clustersOf(files)) {
+  for (const cluster of clustersOf(overlappingOnly(files))) {
     const added = additionsOf(cluster);
     const addedBytes = bytesOf(added);
     const isWorthwhile = addedBytes >= WORTHWHILE_FRACTION * (bytesOf(cluster) - addedBytes);
@@ -80,18 +80,6 @@ function oneCluster(files: readonly CompactionFile[]): CompactionFile[] | undefi
     if (due !== undefined) return due;
   }
   return undefined;
-}
-
-/** Returns the files that overlap, apart where no file links them: what is merged then reaches across no other file. */
-function clustersOf(files: readonly CompactionFile[]): CompactionFile[][] {
-  const clusters: CompactionFile[][] = [];
-  const taken = new TakenKeys();
-  for (const file of overlappingOnly(files)) {
-    if (taken.meets(file)) clusters.at(-1)?.push(file);
-    else clusters.push([file]);
-    taken.add(file);
-  }
-  return clusters;
 }
 
 function oneTier(files: readonly CompactionFile[]): CompactionFile[] | undefined {

@@ -14,6 +14,7 @@
 import { compareBytes, EMPTY_BYTES } from '@clortho/base';
 import type { KeyRange } from '../versions/clip-range-deletes.ts';
 import type { CompactionFile } from './compaction-file.ts';
+import { coverOf } from './key-span.ts';
 import { compareUppers } from './overlap.ts';
 import type { CompactionState, RunningBaseMerge, Work } from './plan.ts';
 import { rangesOverlap } from './runs.ts';
@@ -70,11 +71,11 @@ export function inputsOf(plan: Work): readonly CompactionFile[] {
   return plan.kind === 'merge' ? plan.inputs : plan.files;
 }
 
-/** Returns where a job writes to Current, and what it takes for it: a move does in the keys of its files. */
+/** Returns where a job writes to Current, and what it takes for it: a move does in the keys of its files, a merge in all between them. */
 function intoBaseOf(plan: Work): RunningBaseMerge[] {
   if (plan.kind === 'move') return plan.files.map((file) => ({ range: file, inputs: new Set([file.id]) }));
   if (plan.kind === 'drop' || plan.output !== 'base') return [];
-  return [{ range: plan.range ?? ALL_KEYS, inputs: new Set(plan.inputs.map((file) => file.id)) }];
+  return [{ range: plan.range ?? coverOf(plan.inputs), inputs: new Set(plan.inputs.map((file) => file.id)) }];
 }
 
 /** Returns the files of Current that it did not have before. */

@@ -41,3 +41,15 @@ export class TakenKeys {
     return start < end;
   }
 }
+
+/** Returns files that are in order of their lower bounds, apart where no file links them: a merge of one cluster reaches across no other file. */
+export function clustersOf<File extends KeyRange>(files: readonly File[]): File[][] {
+  const clusters: File[][] = [];
+  const taken = new TakenKeys();
+  for (const file of files) {
+    if (taken.meets(file)) clusters.at(-1)?.push(file);
+    else clusters.push([file]);
+    taken.add(file);
+  }
+  return clusters;
+}

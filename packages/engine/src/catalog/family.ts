@@ -39,6 +39,8 @@ export interface Family {
   /** The merge operator; `undefined` if the family has none or the opener did not bring it. */
   readonly operator: MergeOperator | undefined;
   readonly operatorReference: OperatorReference | undefined;
+  /** Whether it has a row filter that the opener has brought. */
+  readonly hasFilter: boolean;
   readonly filterReference: FilterReference | undefined;
   /** The collectors at hand; remembered ones that the opener did not bring are missing. */
   readonly collectors: readonly CollectorDefinition[];
@@ -151,6 +153,7 @@ export async function bindFamily(record: FamilyRecord, options: FamilyOptions = 
     operator,
     // Workers load them later, and must find the same.
     operatorReference: absoluteReference(operatorReference),
+    hasFilter: filter !== undefined,
     filterReference: absoluteReference(filterReference),
     collectors,
     collectorReferences: references.map(absoluteReference),

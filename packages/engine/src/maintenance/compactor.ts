@@ -273,15 +273,21 @@ export class Compactor {
     const upper = stateOfShard(this.#context.keeper.view, place.shard)?.head.upper ?? 0;
     const deltaOf = (state: ShardState | undefined): readonly FileEntry[] =>
       state?.files.get(place.family.record.number)?.delta ?? [];
+    const before = stateOfShard(this.#context.keeper.view, place.shard)?.files.get(
+      place.family.record.number,
+    );
+    const expiring = new Set(
+      before?.current.filter((file) => file.medianExpiry !== undefined).map(({ id }) => id),
+    );
     const failures: unknown[] = [];
     const jobs = new Set<Job>();
-    /** Tells whether something from before waits for others' jobs. A log's stays in delta for good, and waits for who takes it. */
+    /** Tells whether something from before waits for others' jobs. A log's stays in delta for good, as expiring rows may in Current: they wait for who takes them. */
     const isAwaited = (running: readonly Job[]): boolean => {
       const delta = deltaOf(stateOfShard(this.#context.keeper.view, place.shard));
       const later = new Set(committedAfter(upper, delta));
       const left = new Set(delta.filter((file) => !later.has(file)).map(({ id }) => id));
-      if (place.family.record.kind === 'kv') return left.size > 0;
-      return running.some(({ work }) => inputsOf(work).some(({ id }) => left.has(id)));
+      if (place.family.record.kind === 'kv' && left.size > 0) return true;
+      return running.some(({ work }) => inputsOf(work).some(({ id }) => left.has(id) || expiring.has(id)));
     };
     const look: Look = {
       place,

@@ -40,7 +40,7 @@ export function smallStrategyOf(family: Family, tuning: Tuning): Strategy {
   };
 }
 
-function kvOptions({ record }: Family, tuning: Tuning): Parameters<typeof kvStrategy>[0] {
+function kvOptions({ record, hasFilter }: Family, tuning: Tuning): Parameters<typeof kvStrategy>[0] {
   const { deltaRuns, runsMax, historyBucketMs, baseBytes, partBytes, moveBytes, fileBytes = 0 } = tuning;
   return {
     ...(deltaRuns === undefined ? {} : { deltaRuns }),
@@ -52,6 +52,7 @@ function kvOptions({ record }: Family, tuning: Tuning): Parameters<typeof kvStra
     // Only a merge finds out when the rows of a file expire.
     ...(record.filter === undefined ? {} : { moveBytesMin: Number.POSITIVE_INFINITY }),
     historyFileBytesMax: Math.max(KV_DEFAULTS.historyFileBytesMax, 1.25 * fileBytes),
+    mergesFiltered: hasFilter,
     versions: record.keepVersions,
     forgetTimestamps: record.forgetTimestamps,
     ...(record.ttlMs === 0 ? {} : { ttlMicros: record.ttlMs * 1000 }),

@@ -7,6 +7,7 @@
  * Invariants:
  * - The value that a key has at the timestamp of a version never changes, whoever commits or merges afterwards. So nothing here is ever
  *   taken back: where a merge has folded that version into a newer one, nobody meets it any more.
+ * - But for a log with limits, which is left out: its operands count only for as long as they are kept.
  */
 import { copyBytes, type Hash64 } from '@clortho/base';
 import { RowCache } from '@clortho/block-cache';
@@ -34,6 +35,7 @@ export class KnownFolds {
 
   /** Takes in what so many `versions` of a key were folded to, unless something later is known of it. */
   note({ record }: Family, key: Uint8Array, hash: Hash64, folded: Resolved, versions: number): void {
+    if (record.retainMs + record.retainBytes > 0) return;
     const { timestamp, valueBytes, valueStart, valueEnd } = folded;
     const rows = this.#rows;
     const low = hash.low | 0;

@@ -78,7 +78,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
       {
         file: 'src/strategy/pick-filtered.js',
         find: 'return planBase(',
-        replace: "return { kind: 'drop', files: [all.find(isDue)], reason: '' } ?? planBase(",
+        replace: "return { kind: 'drop', files: current, reason: '' } ?? planBase(",
       },
     ],
   },
