@@ -36,15 +36,16 @@ function* overlappingRuns(delta: readonly FileEntry[]): Generator<MisplacedFile>
   }
 }
 
-/** Files of Current follow each other: a key has one place. */
+/** Files of Current follow each other: a key has one place. Where the cut bounds of long keys are equal, only their keys tell in which order. */
 function* overlappingFiles(current: readonly FileEntry[], shown: ShownKeys): Generator<MisplacedFile> {
   let before: { readonly id: string; readonly last: Uint8Array } | undefined;
-  for (const file of current) {
+  const files = current.flatMap((file) => {
     const keys = shown.get(file);
-    if (keys === undefined) continue;
-    const [first, last] = keys;
-    if (before !== undefined && compareBytes(before.last, first) >= 0)
+    return keys === undefined ? [] : [{ id: file.id, first: keys[0], last: keys[1] }];
+  });
+  for (const file of files.sort((left, right) => compareBytes(left.first, right.first))) {
+    if (before !== undefined && compareBytes(before.last, file.first) >= 0)
       yield { at: objectKey(file.id), message: `files of current overlap: with=${objectKey(before.id)}` };
-    before = { id: file.id, last };
+    before = file;
   }
 }

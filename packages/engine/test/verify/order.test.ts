@@ -75,6 +75,9 @@ describe('files', () => {
     const shown = (...keys: readonly (readonly [string, string])[]): ShownKeys =>
       new Map(current.map((one, index) => [one, keys[index]?.map(encodeUtf8) as [Uint8Array, Uint8Array]]));
     expect([...misplacedFiles({ ...NO_FILES, current }, shown(['a', 'c'], ['d', 'e']))]).toEqual([]);
+    // Their bounds are equal, and the part of a newer file may have the lower keys.
+    expect([...misplacedFiles({ ...NO_FILES, current }, shown(['d', 'e'], ['a', 'c']))]).toEqual([]);
+    expect([...misplacedFiles({ ...NO_FILES, current }, shown(['b', 'c'], ['a', 'e']))]).toHaveLength(1);
     expect([...misplacedFiles({ ...NO_FILES, current }, shown(['a', 'd'], ['d', 'e']))]).toEqual([
       { at: 'sst/right.sst', message: 'files of current overlap: with=sst/left.sst' },
     ]);
