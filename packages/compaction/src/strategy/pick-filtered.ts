@@ -6,7 +6,7 @@
  *
  * Invariants:
  * - Such a merge drops rows, or leaves of a part of a file one that says what is true of it: it is not due again.
- * - Files whose bounds overlap, as the cut ones of long keys do, are merged together or not at all: their ids tell their order.
+ * - Files whose bounds overlap, as the cut ones of long keys do, are merged together or not at all: nothing tells which are neighbours.
  * - One at a time: merges of delta into base are planned first, and must find their keys free when it ends.
  */
 import type { CompactionFile } from './compaction-file.ts';
