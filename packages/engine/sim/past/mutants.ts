@@ -60,7 +60,9 @@ export const PAST_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a row of History is alive at its end',
-    edits: [{ file: LOOKUP, find: 'cursor.endTimestamp <= asOf', replace: 'cursor.endTimestamp < asOf' }],
+    edits: [
+      { file: LOOKUP, find: 'cursor.endTimestamp <= time.asOf', replace: 'cursor.endTimestamp < time.asOf' },
+    ],
     runsMax: 400,
   },
   {
