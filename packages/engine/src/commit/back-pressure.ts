@@ -59,7 +59,8 @@ interface Limit {
 
 const MIB = 1024 * 1024;
 /**
- * A read looks at every run of a `kv` family: twelve at most with Current. Runs of a log are merged late, and mostly told apart
+ * A read looks at every run of a `kv` family: twelve at most with Current, beside those in the head.
+ * Runs of a log are merged late, and mostly told apart
  * by their keys.
  */
 export const RUNS: Readonly<Record<FamilyKind, Limit>> = {
