@@ -35,7 +35,13 @@ export {
 export { spanOf } from './strategy/key-span.ts';
 export { deltaStrategy, kvStrategy, manualStrategy } from './strategy/kv-strategy.ts';
 export { logStrategy } from './strategy/log-strategy.ts';
-export { KV_DEFAULTS, type KvOptions, LOG_DEFAULTS, type LogOptions } from './strategy/options.ts';
+export {
+  CONTENT_RUNS_EXTRA,
+  KV_DEFAULTS,
+  type KvOptions,
+  LOG_DEFAULTS,
+  type LogOptions,
+} from './strategy/options.ts';
 export {
   type CompactionState,
   type DropPlan,

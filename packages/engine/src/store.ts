@@ -47,7 +47,7 @@ import type { StoreRecord } from './catalog/record.ts';
 import { BackPressure } from './commit/back-pressure.ts';
 import { type CommitRequest, Committer } from './commit/committer.ts';
 import { conditionOf } from './commit/condition.ts';
-import { headFileBytesOf } from './commit/head-room.ts';
+import { HeadRoom } from './commit/head-room.ts';
 import { FamilyHandle } from './family-handle.ts';
 import { allEnded, finishesWithin } from './finishes-within.ts';
 import { parseBatch } from './input/batch.ts';
@@ -128,6 +128,7 @@ export class Store {
   readonly #tables: Tables;
   readonly #known: KnownRows;
   readonly #pressure: BackPressure;
+  readonly #heads: HeadRoom;
   readonly #committer: Committer;
   readonly #batchMemory = new BatchMemory();
   readonly #reader: Reader;
@@ -168,6 +169,8 @@ export class Store {
     });
     // A handle that does not compact waits for nothing: it cannot know whether anybody does.
     if (options.compaction === 'manual') this.#pressure.release();
+    keeper.onChange(() => this.#pressure.wake());
+    this.#heads = new HeadRoom(manifest.registers, options.tuning?.headFileBytes);
     this.#committer = new Committer({
       manifest,
       metrics,
@@ -176,7 +179,7 @@ export class Store {
       known: this.#known,
       time: record.time,
       blockBytes,
-      headFileBytes: headFileBytesOf(manifest.registers, options.tuning?.headFileBytes),
+      heads: this.#heads,
       queueBytes: options.queueBytes ?? 64 * MIB,
       pressure: this.#pressure,
     });
@@ -211,6 +214,7 @@ export class Store {
     this.#reads = new ObservedReader(this.#reader, metrics);
     this.#compactor = new Compactor({
       manifest,
+      heads: this.#heads,
       metrics,
       keeper,
       catalog,
@@ -487,8 +491,8 @@ export class Store {
   async stats({ listPins = false }: StatsOptions = {}): Promise<StoreStats> {
     this.#check();
     const { keeper, catalog, manifest, metrics, record, before } = this.#parts;
-    const { committedBytes: committed, carriedBytes } = this.#committer;
-    const put = manifest.objects.counters.bytesPut - before.objects.bytesPut + carriedBytes;
+    const committed = this.#committer.committedBytes;
+    const put = manifest.objects.counters.bytesPut - before.objects.bytesPut + this.#heads.carriedBytes;
     const pins = listPins ? await this.#held.list() : this.#held.known;
     return {
       name: this.name,

@@ -4,7 +4,7 @@ import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { open, type Store, type Tuning } from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
-import { hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
 const tuning: Tuning = { threads: 0, deltaRuns: 3, runsSoft: 8, runsHard: 16 };
 const LOG_WINDOW_MS = 10_000;
@@ -232,6 +232,33 @@ describe('writes to a place where compaction has fallen behind', () => {
     expect((await store.stats()).shards[0]?.families[0]?.delta.runs).toBe(16);
     await store.close();
     await Promise.all(last);
+  });
+
+  it.each([
+    ['small commits', 1, {}],
+    ['commits of their own, several on their way', 4, { ifAbsent: true }],
+  ])('leave no more than eleven runs, those in the head included: %s', async (_, callers, options) => {
+    const [clock, backends, gate] = [virtualClock(), newBackends(), newGate()];
+    // Before a merge begins, it is looked up what snapshots hold.
+    const registers = hookedRegisters(backends.registers, (call) =>
+      call === 'list' ? gate.wait() : undefined,
+    );
+    const own = { threads: 0, headFileBytes: 100_000 };
+    const store = await open('memory:', { ...backends, registers, clock, tuning: own, refreshMs: 1e9 });
+    await write(store, clock, 9, 0);
+    const rest = Promise.all(
+      Array.from({ length: callers }, async (_, caller) => {
+        for (let index = 0; index < 8; index += 1) await store.put(`${caller}/${index}`, 'v', options);
+      }),
+    );
+    expect(await isDoneWithin(clock, rest, 1000)).toBe(false);
+    expect((await store.stats()).totals.delta.runs).toBe(11);
+    gate.open();
+    // No time passes: nobody is delayed, and who was stopped is told when to go on.
+    await rest;
+    expect((await store.stats()).backPressure.delays).toBe(0);
+    await store.close();
+    expect(clock.pending).toBe(0);
   });
 
   it('are not held back by what a log keeps', async () => {

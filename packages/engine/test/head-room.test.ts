@@ -1,10 +1,11 @@
 /** Small files that travel in heads: how many there may be, and that everything finds them there. */
 import { randomBytes } from 'node:crypto';
+import { systemClock } from '@clortho/base';
 import { headKey } from '@clortho/manifest';
-import { expect, it } from 'vitest';
-import { type OpenOptions, open } from '../src/index.ts';
+import { describe, expect, it } from 'vitest';
+import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
-import { type Backends, newBackends, objectKeys } from './support/backends.ts';
+import { type Backends, hookedRegisters, newBackends, newGate, objectKeys } from './support/backends.ts';
 
 const quiet: OpenOptions = {
   compaction: 'manual',
@@ -87,4 +88,60 @@ it('can all be read in one call, also where each was filled while the shards wer
   }
   await using again = await open('memory:', options);
   expect(text(await again.get('first'))).toBe('has an object');
+});
+
+describe('what is merged of them', () => {
+  const merging = {
+    ...quiet,
+    compaction: 'auto',
+    tuning: { threads: 0, headFileBytes: 16_000 },
+  } as const;
+
+  async function untilMerged(store: Store): Promise<void> {
+    const isDone = async (): Promise<boolean> => {
+      const { totals, compaction } = await store.stats();
+      return totals.delta.runs < 10 && compaction.running.length === 0;
+    };
+    while (!(await isDone())) await systemClock.sleep(1);
+  }
+
+  it('stays in the head up to a quarter of its room, and counts there', async () => {
+    const backends = newBackends();
+    await using store = await open('memory:', { ...merging, ...backends });
+    const carried = new Set<number>();
+    let commits = 0;
+    for (; (await objectKeys(backends.objects, 'sst/')).length < 2; commits += 1) {
+      await store.put(`k${commits}`, randomBytes(100));
+      await untilMerged(store);
+      const { shards, pending } = await store.stats();
+      const entries = shards[0]?.families[0]?.entries.filter(({ content }) => content !== undefined) ?? [];
+      for (const { level, bytes } of entries) if (level > 0) carried.add(bytes);
+      expect(pending.contentBytes).toBe(entries.reduce((sum, { bytes }) => sum + bytes, 0));
+    }
+    expect(carried.size).toBeGreaterThan(1);
+    expect(Math.max(...carried)).toBeLessThanOrEqual(4000);
+    await using other = await open('memory:', { ...quiet, ...backends });
+    expect(await rowsOf(other.scan())).toHaveLength(commits);
+    expect((await other.verify()).findings).toEqual([]);
+  });
+
+  it('gets another id, and still no object, if garbage is collected meanwhile', async () => {
+    const [backends, gate] = [newBackends(), newGate()];
+    let swaps = Number.NEGATIVE_INFINITY;
+    const registers = hookedRegisters(backends.registers, (call, _, when) => {
+      if (call === 'swap' && when === 'before') swaps += 1;
+      return swaps === 11 ? gate.wait() : undefined;
+    });
+    await using store = await open('memory:', { ...merging, ...backends, registers });
+    await using other = await open('memory:', { ...quiet, ...backends });
+    swaps = 0;
+    for (let index = 0; index < 10; index += 1) await store.put(`k${index}`, 'v');
+    await gate.reached;
+    for (let pass = 0; pass < 3; pass += 1) await other.gc();
+    gate.open();
+    await untilMerged(store);
+    expect((await store.stats()).compaction).toMatchObject({ jobs: 1, failures: 0 });
+    expect(await objectKeys(backends.objects, 'sst/')).toHaveLength(1);
+    expect(await rowsOf(other.scan({ atLeast: 'latest' }))).toHaveLength(10);
+  });
 });

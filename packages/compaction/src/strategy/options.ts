@@ -36,6 +36,9 @@ export interface KvOptions {
   readonly mergesFiltered: boolean;
 }
 
+/** Where some runs have no objects, so many more than {@link KvOptions.deltaRuns} are left as they are. */
+export const CONTENT_RUNS_EXTRA = 3;
+
 const HOUR_MICROS = 3_600_000_000;
 
 /** The defaults of {@link KvOptions}. */

@@ -8,13 +8,14 @@
  *
  * So sizes stay about geometric, with a ratio that follows from the number of runs: few commits are written seldom again,
  * and many come to no more runs than few. (To merge what removes most runs for fewest bytes is quadratic: it takes the same
- * small runs again and again.)
+ * small runs again and again.) Runs without objects are the exception: they are so small that a merge costs the same for any of them,
+ * and all that are neighbours become one.
  *
  * Invariants:
  * - The inputs are contiguous in age; busy runs end a stretch.
- * - If nothing is under way and there are more than so many runs with objects, a merge is due.
+ * - If nothing is under way and there are more than so many runs with objects, or three more of any kind, a merge is due.
  */
-import type { KvOptions } from './options.ts';
+import { CONTENT_RUNS_EXTRA, type KvOptions } from './options.ts';
 import type { CompactionState, MergePlan } from './plan.ts';
 import { readableOf } from './readable.ts';
 import { bytesOf, deltaRuns, isContent, type Run } from './runs.ts';
@@ -24,19 +25,37 @@ const CONTENT_RUN_WEIGHT = 1 / 4;
 
 /** Returns the merge within the delta tier that is due, if any. */
 export function pickDelta(state: CompactionState, options: KvOptions): MergePlan | undefined {
-  const all = stretches(deltaRuns(state));
-  if (all.reduce((sum, { isBusy, runs }) => sum + (isBusy ? 1 : weightOf(runs)), 0) <= options.deltaRuns)
-    return undefined;
-  const free = all.filter(({ isBusy, runs }) => !isBusy && runs.length > 1);
+  const runs = deltaRuns(state);
+  const all = stretches(runs);
+  const excess = all.reduce((sum, stretch) => sum + weightOf(stretch), 0) - options.deltaRuns;
+  const areMany = runs.length > options.deltaRuns + CONTENT_RUNS_EXTRA;
+  if (excess <= 0 && !areMany) return undefined;
+  const small = longestWithoutObjects(runs);
+  if (small.length > 1 && excess <= CONTENT_RUN_WEIGHT * (small.length - 1))
+    return planDelta(state, options, small, `${small.length} delta runs without objects`);
+  // Busy runs are about to be fewer.
+  if (excess <= 0 && all.some(({ isBusy }) => isBusy)) return undefined;
+  const free = all.filter((one) => !one.isBusy && one.runs.length > 1);
   const [best] = free
     .map((stretch) => lightest(stretch.runs, options.inputBytesMax))
     .sort((left, right) => right.ratio - left.ratio);
   return best && planDelta(state, options, best.runs, `${best.runs.length} of too many delta runs`);
 }
 
-/** Returns for how many runs these count. */
-function weightOf(runs: readonly Run[]): number {
-  return runs.reduce((sum, run) => sum + (isContent(run) ? CONTENT_RUN_WEIGHT : 1), 0);
+/** Returns for how many runs these count; busy ones for the one that they become. */
+function weightOf({ isBusy, runs }: Stretch): number {
+  const weights = runs.map((run) => (isContent(run) ? CONTENT_RUN_WEIGHT : 1));
+  return weights.reduce((sum, weight) => (isBusy ? Math.max(sum, weight) : sum + weight), 0);
+}
+
+/** Returns the most neighbours that are free and have no objects. */
+function longestWithoutObjects(runs: readonly Run[]): readonly Run[] {
+  let [start, length, from] = [0, 0, 0];
+  for (const [index, run] of runs.entries()) {
+    if (run.isBusy || !isContent(run)) from = index + 1;
+    else if (index + 1 - from > length) [start, length] = [from, index + 1 - from];
+  }
+  return runs.slice(start, start + length);
 }
 
 /** Returns the merge within the delta tier that is worth it while nobody writes, of at most `bytesMax`. */

@@ -1,6 +1,15 @@
 import { encodeUtf8 } from '@clortho/base';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type CompactionFile, inputsOf, kvStrategy, manualStrategy, type Plan } from '../../src/index.ts';
+import {
+  CONTENT_RUNS_EXTRA,
+  type CompactionFile,
+  type CompactionState,
+  inputsOf,
+  kvStrategy,
+  manualStrategy,
+  type Plan,
+} from '../../src/index.ts';
 import { current, delta, history, stateOf } from './files.ts';
 
 const plan = kvStrategy({
@@ -89,16 +98,49 @@ describe('the delta tier', () => {
   });
 });
 
-it('runs without objects are merged four times as late, and never for their number into base', () => {
+describe('runs without objects', () => {
   const strategy = kvStrategy({ deltaRuns: 6, deltaRunsMax: 8 });
-  const runs = (count: number): CompactionFile[] =>
-    Array.from({ length: count }, (_, index) => ({
-      ...delta({ id: `d${100 + index}`, run: index + 1, bytes: 100 }),
-      content: new Uint8Array(1),
+  /** Oldest first, `o` with an object and `h` in the head; the newer, the smaller by far. Capitals are busy. */
+  const stateWith = (runs: string): CompactionState => {
+    const files = Array.from(runs, (kind, index) => ({
+      ...delta({ id: String.fromCharCode(97 + index), run: index + 1, bytes: 1000 / 4 ** index }),
+      content: kind.toLowerCase() === 'h' ? new Uint8Array(1) : undefined,
     }));
-  expect(strategy(stateOf(runs(24))).kind).toBe('nothing');
-  expect(strategy(stateOf(runs(25)))).toMatchObject({ kind: 'merge', output: 'delta' });
-  expect(strategy(stateOf(runs(60)))).toMatchObject({ kind: 'merge', output: 'delta' });
+    const busy = files.filter((_, index) => /[A-Z]/.test(runs.charAt(index)));
+    return { ...stateOf(files), busy: new Set(busy.map(({ id }) => id)) };
+  };
+
+  it.each([
+    ['hhhhhhhhh', ''],
+    ['hhhhhhhhhh', 'abcdefghij'],
+    ['ooooohhhh', ''],
+    ['ooooohhhhh', 'fghij'],
+    ['hhohhhhohh', 'defg'],
+    ['OOOOOOhhhh', 'ghij'],
+    ['oooooHHHHHh', ''],
+    ['OOOOOOohoh', ''],
+  ])('become one where they are most: of %s "%s"', (runs, merged) => {
+    expect(ids(strategy(stateWith(runs))).join('')).toBe(merged);
+  });
+
+  it('are merged with others where that alone would leave too many', () => {
+    expect(strategy(stateWith('oooooohhh'))).toMatchObject({ reason: expect.stringContaining('too many') });
+  });
+
+  it('do not go into base for their number', () => {
+    expect(strategy(stateWith('h'.repeat(26)))).toMatchObject({ kind: 'merge', output: 'delta' });
+  });
+
+  it('make a merge due wherever there are too many in all', () => {
+    const runs = fc.string({ unit: fc.constantFrom('o', 'h'), minLength: 5, maxLength: 26, size: 'max' });
+    fc.assert(
+      fc.property(runs, (runs) => {
+        const deltaRuns = runs.length - CONTENT_RUNS_EXTRA - 1;
+        expect(kvStrategy({ deltaRuns })(stateWith(runs)).kind).toBe('merge');
+      }),
+      { examples: [['ohohohohohohohohohoh']] },
+    );
+  });
 });
 
 it('a file without an object does not move into base as it is', () => {

@@ -11,6 +11,7 @@
  * - Only places that the waiting batches write to count.
  * - Runs count only where a merge of them is due, and bytes where one will be, so that whatever the limits are, compaction gets below
  *   them.
+ * - Runs in the head delay nobody. They count for the hard limit, since reads look at them, and so do commits that are on their way.
  * - A place where compaction keeps failing delays writes and never stops them: nobody would end the wait.
  */
 import { type Clock, ClorthoError, isClorthoError } from '@clortho/base';
@@ -18,7 +19,7 @@ import type { FamilyFiles, ShardFiles } from '@clortho/manifest';
 import type { FamilyRecord } from '../catalog/record.ts';
 import type { FamilyKind, Tuning } from '../options.ts';
 import type { StoreView } from '../view/store-view.ts';
-import { dueOf } from './debt.ts';
+import { dueOf, roomOf } from './debt.ts';
 import { type BatchQueue, WrittenPlaces } from './written-places.ts';
 
 /** What writes waited for. */
@@ -45,10 +46,12 @@ export interface BackPressureContext {
   isFailing(shard: number, family: string): boolean;
 }
 
-/** A family of a shard in which compaction is behind. */
+/** A family of a shard in which compaction is behind, or nearly. */
 interface LoadedFamily {
   readonly record: FamilyRecord;
   readonly load: number;
+  /** How many more commits it takes before the hard limit. */
+  readonly room: number;
 }
 
 /** A limit: where delays begin, and where writes stop. */
@@ -58,20 +61,18 @@ interface Limit {
 }
 
 const MIB = 1024 * 1024;
-/**
- * A read looks at every run of a `kv` family: twelve at most with Current, beside those in the head.
- * Runs of a log are merged late, and mostly told apart
- * by their keys.
- */
+/** A read looks at every run of a `kv` family: twelve at most with Current. Runs of a log are merged late, and mostly told apart by their keys. */
 export const RUNS: Readonly<Record<FamilyKind, Limit>> = {
   kv: { soft: 8, hard: 11 },
   log: { soft: 64, hard: 256 },
 };
 /** Of what was never merged, in bytes. */
 export const BYTES: Limit = { soft: 512 * MIB, hard: 2048 * MIB };
+/** The most commits that are on their way at a time. */
+export const COMMITS_MAX = 4;
 /** The delay of a commit just below the hard limit. */
 const DELAY_MS_MAX = 8;
-/** How often a stopped commit looks again, and for how long. Between two looks no more counts than this: the process was stopped itself. */
+/** How often a stopped commit looks again at least, and for how long. Between two looks no more counts than this: the process was stopped itself. */
 const LOOK_MS = 2;
 const LOOK_MS_MAX = 100;
 const STOP_MS_MAX = 30_000;
@@ -83,8 +84,9 @@ export class BackPressure {
   readonly #bytes: Limit;
   readonly #released = new AbortController();
   /** By what views hold, which is never changed in place: a commit changes one of each. */
-  readonly #loads = new WeakMap<FamilyFiles, number>();
+  readonly #loads = new WeakMap<FamilyFiles, LoadedFamily>();
   readonly #loadedFamilies = new WeakMap<ShardFiles, readonly LoadedFamily[]>();
+  #resume: (() => void) | undefined;
   #stats: BackPressureStats = { load: 0, delays: 0, delayMs: 0, stops: 0, stopMs: 0, refusals: 0 };
 
   /** Begins without having delayed anything. */
@@ -101,9 +103,9 @@ export class BackPressure {
     return this.#stats;
   }
 
-  /** Returns the load of the places that `queue` writes to: nothing is to be waited for if it is 0. */
-  loadOf(queue: BatchQueue): number {
-    return this.#look(queue, new WrittenPlaces());
+  /** Returns the load of the places that `queue` writes to, if `ahead` commits come before it: nothing is to be waited for if it is 0. */
+  loadOf(queue: BatchQueue, ahead = 0): number {
+    return this.#look(queue, new WrittenPlaces(), ahead);
   }
 
   /**
@@ -129,7 +131,10 @@ export class BackPressure {
         isStopped = true;
         if (stoppedMs >= STOP_MS_MAX) throw this.#refusal();
         const lookedMs = clock.monotonic();
-        await clock.sleep(LOOK_MS, this.#released.signal);
+        const changed = new Promise<void>((resolve) => {
+          this.#resume = resolve;
+        });
+        await Promise.race([changed, clock.sleep(LOOK_MS, this.#released.signal)]);
         stoppedMs += Math.min(clock.monotonic() - lookedMs, LOOK_MS_MAX);
       }
     } catch (error) {
@@ -140,6 +145,11 @@ export class BackPressure {
         ? { ...this.#stats, stops: stops + 1, stopMs: stopMs + waited() }
         : { ...this.#stats, delays: delays + 1, delayMs: delayMs + waited() };
     }
+  }
+
+  /** Has a stopped commit look again at once: the view has changed. */
+  wake(): void {
+    this.#resume?.();
   }
 
   /** Ends all waiting, now and later: the store is being closed, and nobody compacts any more. */
@@ -153,17 +163,20 @@ export class BackPressure {
     return new ClorthoError('CLORTHO_UNAVAILABLE', `compaction has fallen behind, back off: ${facts}`);
   }
 
-  #look(queue: BatchQueue, written: WrittenPlaces): number {
-    const load = this.#released.signal.aborted ? 0 : this.#loadIn(this.#context.view(), queue, written);
-    if (load !== this.#stats.load) this.#stats = { ...this.#stats, load };
+  #look(queue: BatchQueue, written: WrittenPlaces, ahead = 0): number {
+    const load = this.#released.signal.aborted
+      ? 0
+      : this.#loadIn(this.#context.view(), queue, written, ahead);
+    if (ahead === 0 && load !== this.#stats.load) this.#stats = { ...this.#stats, load };
     return load;
   }
 
   /** Rows are looked at only if compaction is behind anywhere. */
-  #loadIn({ map, shards }: StoreView, queue: BatchQueue, written: WrittenPlaces): number {
+  #loadIn({ map, shards }: StoreView, queue: BatchQueue, written: WrittenPlaces, ahead: number): number {
     let load = 0;
     for (const [position, { head, files }] of shards.entries()) {
-      for (const { record, load: own } of this.#loadedIn(files)) {
+      for (const { record, load: behind, room } of this.#loadedIn(files)) {
+        const own = room <= ahead ? Math.max(1, behind) : behind;
         if (own <= load) continue;
         written.follow(map, queue);
         if (!written.has(position, record.number)) continue;
@@ -181,8 +194,8 @@ export class BackPressure {
       const found: LoadedFamily[] = [];
       for (const [number, tree] of files) {
         const record = this.#context.family(number);
-        const load = record === undefined ? 0 : this.#loadOfFiles(tree, record);
-        if (record !== undefined && load > 0) found.push({ record, load });
+        const family = record && this.#loadOfFiles(tree, record);
+        if (family !== undefined && (family.load > 0 || family.room < COMMITS_MAX)) found.push(family);
       }
       loaded = found;
       this.#loadedFamilies.set(files, loaded);
@@ -190,14 +203,18 @@ export class BackPressure {
     return loaded;
   }
 
-  #loadOfFiles(tree: FamilyFiles, record: FamilyRecord): number {
-    let load = this.#loads.get(tree);
-    if (load === undefined) {
-      const { runs, bytes } = dueOf(tree.delta, record, this.#context.tuning);
-      load = Math.max(0, loadOn(this.#runs[record.kind], runs), loadOn(this.#bytes, bytes));
-      this.#loads.set(tree, load);
+  #loadOfFiles(tree: FamilyFiles, record: FamilyRecord): LoadedFamily {
+    let family = this.#loads.get(tree);
+    if (family === undefined) {
+      const { tuning } = this.#context;
+      const limit = this.#runs[record.kind];
+      const { runs, bytes } = dueOf(tree.delta, record, tuning);
+      const load = Math.max(0, loadOn(limit, runs), loadOn(this.#bytes, bytes));
+      const room = record.kind === 'kv' ? roomOf(tree.delta, limit.hard, tuning) : Number.POSITIVE_INFINITY;
+      family = { record, load, room };
+      this.#loads.set(tree, family);
     }
-    return load;
+    return family;
   }
 }
 

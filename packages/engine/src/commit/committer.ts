@@ -55,10 +55,10 @@ import { newestCommit, type StoreView, stateOfShard } from '../view/store-view.t
 import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { Answers } from './answers.ts';
-import type { BackPressure } from './back-pressure.ts';
+import { type BackPressure, COMMITS_MAX } from './back-pressure.ts';
 import type { Condition } from './condition.ts';
 import { type EncodedRows, RowEncoder } from './encode-rows.ts';
-import { filesForHeads } from './head-room.ts';
+import type { HeadRoom } from './head-room.ts';
 import { type RowPlace, type RowSet, reduceBatches } from './reduce.ts';
 
 /** What a batch asks of its commit. */
@@ -82,8 +82,7 @@ export interface CommitterContext {
   readonly known: KnownRows;
   readonly time: TimeMode;
   readonly blockBytes: number;
-  /** How many bytes of files a head may hold; see `head-room.ts`. */
-  readonly headFileBytes: number;
+  readonly heads: HeadRoom;
   readonly queueBytes: number;
   readonly pressure: BackPressure;
 }
@@ -129,8 +128,6 @@ const GROUP_BYTES_MAX = 32 * 1024 * 1024;
 const GATHER_BYTES_MAX = 64 * 1024;
 /** A small group waits for others to join it, turn by turn while some do, and no longer than this. */
 const GATHER_MS_MAX = 4;
-/** How many groups of one batch are uploaded or committed at once: these cannot wait for each other in one group. */
-const SOLO_GROUPS_MAX = 4;
 /** How often a lost race is tried again before the caller is told. */
 const RACES_MAX = 100;
 
@@ -141,7 +138,6 @@ export class Committer {
   readonly #random: Random;
   readonly #pace: Pace;
   #committedBytes = 0;
-  #carriedBytes = 0;
   /** The bytes of the queue, and of the group that is being encoded. */
   readonly #room: Budget;
   readonly #rounds = new Rounds(
@@ -175,11 +171,6 @@ export class Committer {
   /** The bytes of all files that were committed. */
   get committedBytes(): number {
     return this.#committedBytes;
-  }
-
-  /** The bytes of those that have no object. */
-  get carriedBytes(): number {
-    return this.#carriedBytes;
   }
 
   /** How many batches and bytes were accepted and wait. */
@@ -255,7 +246,7 @@ export class Committer {
       if (group.some(({ isAlone }) => isAlone)) {
         this.#committing = this.#committing.then(() => this.#commit(group, uploaded, beganMs));
         this.#ahead.push(this.#committing);
-        if (this.#ahead.length >= SOLO_GROUPS_MAX) await this.#ahead.shift();
+        if (this.#ahead.length >= COMMITS_MAX) await this.#ahead.shift();
       } else {
         // What arrives until then shares the next commit.
         await Promise.all([settled, this.#committing]);
@@ -290,8 +281,8 @@ export class Committer {
         ? this.#queue.filter(({ isLetThrough }) => isLetThrough)
         : this.#queue;
     };
-    if (pressure.loadOf(next()) === 0) return true;
-    // Its runs count, too: a limit is one for what is there once everything that was begun is committed.
+    if (pressure.loadOf(next(), this.#underway.size) === 0) return true;
+    // Their runs count, too: a limit is one for what is there once everything that was begun is committed.
     await this.#committing;
     if (pressure.loadOf(next()) === 0) return true;
     try {
@@ -368,9 +359,9 @@ export class Committer {
   }
 
   #upload(files: readonly EncodedRows[]): Promise<readonly Upload[]> {
-    const { keeper, headFileBytes } = this.#context;
+    const { keeper, heads } = this.#context;
     const { view } = keeper;
-    const inHeads = filesForHeads(files, view, headFileBytes);
+    const inHeads = heads.forCommit(files, view);
     return Promise.all(
       files.map((file) => this.#put(file, gcFloorIn(view, file.place.shard), inHeads.has(file))),
     );
@@ -453,7 +444,7 @@ export class Committer {
     const added = await this.#upload(await this.#encoder.encode(rowsOf(moved, view), isKept));
     const all = [...kept, ...added];
     const carried = all.filter(({ entry }) => entry.content !== undefined).map(({ file }) => file);
-    const inHeads = filesForHeads(carried, view, this.#context.headFileBytes);
+    const inHeads = this.#context.heads.forCommit(carried, view);
     return Promise.all(
       all.map(async (upload) => {
         const { file, entry } = upload;
@@ -496,7 +487,7 @@ export class Committer {
     view: StoreView,
     decided: number | undefined,
   ): Promise<WriteResult | undefined> {
-    const { manifest, keeper, tables } = this.#context;
+    const { manifest, keeper, tables, heads } = this.#context;
     const { reads: readsIn, timestamp: named } = group[0] as Pending;
     const written = groupByShard(uploads);
     const reads = readsIn?.(view) ?? [];
@@ -520,10 +511,8 @@ export class Committer {
     const states = prepared.map(({ next }) => next);
     this.#tellReaders(uploads, timestamp, states);
     keeper.publish(states);
-    for (const { entry } of uploads) {
-      this.#committedBytes += entry.bytes;
-      this.#carriedBytes += entry.content?.length ?? 0;
-    }
+    for (const { entry } of uploads) this.#committedBytes += entry.bytes;
+    heads.note(uploads.map(({ entry }) => entry));
     this.#lastTimestamp = Math.max(this.#lastTimestamp, timestamp);
     const versions = prepared.map(({ shard, next }) => [shard, next.head.version] as const);
     return resultOf(timestamp, Object.fromEntries(versions));

@@ -1,5 +1,5 @@
 /** What compaction is behind with in a place: what was never merged, and the runs for which a merge is due. */
-import { KV_DEFAULTS, LOG_DEFAULTS } from '@clortho/compaction';
+import { CONTENT_RUNS_EXTRA, KV_DEFAULTS, LOG_DEFAULTS } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { FamilyRecord } from '../catalog/record.ts';
 import type { Tuning } from '../options.ts';
@@ -10,7 +10,7 @@ export interface Debt {
   readonly runs: number;
   /** Bytes that were never merged. */
   readonly bytes: number;
-  /** Those of them that have no object. */
+  /** Bytes that have no object, merged or not. */
   readonly contentBytes: number;
 }
 
@@ -23,11 +23,15 @@ export function debtOf(delta: readonly FileEntry[]): Debt {
   if (debt === undefined) {
     const fresh = delta.filter((file) => file.level === 0);
     const bytes = fresh.reduce((sum, file) => sum + file.bytes, 0);
-    const contentBytes = fresh.reduce((sum, { content }) => sum + (content?.length ?? 0), 0);
-    debt = { runs: new Set(fresh.map((file) => file.run)).size, bytes, contentBytes };
+    debt = { runs: runsOf(fresh).size, bytes, contentBytes: contentBytesOf(delta) };
     debts.set(delta, debt);
   }
   return debt;
+}
+
+/** Returns how many bytes of files have no object. */
+export function contentBytesOf(files: readonly Pick<FileEntry, 'content'>[]): number {
+  return files.reduce((sum, { content }) => sum + (content?.length ?? 0), 0);
 }
 
 /** What merges are due for, by the rules of a family's strategy. */
@@ -40,10 +44,21 @@ export function dueOf(
   tuning: Tuning,
 ): Due {
   if (kind === 'log') return dueOfLog(delta, windowMs * 1000);
-  // What lies in heads is read without a request, and there is little of it.
+  // What lies in heads is merged in no time: see `roomOf`.
   const runs = runsOf(delta.filter(({ content }) => content === undefined)).size;
-  const isDue = runs > Math.max(1, tuning.deltaRuns ?? KV_DEFAULTS.deltaRuns);
-  return { runs: isDue ? runs : 0, bytes: debtOf(delta).bytes };
+  return { runs: runs > runsLeftAlone(tuning) ? runs : 0, bytes: debtOf(delta).bytes };
+}
+
+/**
+ * Returns how many more runs the delta tier of a `kv` family may get, with objects or without, until it has `runsMax`. Where there is no
+ * room, a merge is due.
+ */
+export function roomOf(delta: readonly FileEntry[], runsMax: number, tuning: Tuning): number {
+  return Math.max(runsMax, runsLeftAlone(tuning) + CONTENT_RUNS_EXTRA + 1) - runsOf(delta).size;
+}
+
+function runsLeftAlone({ deltaRuns = KV_DEFAULTS.deltaRuns }: Tuning): number {
+  return Math.max(1, deltaRuns);
 }
 
 /** A few runs of the newest window wait for more, and one of an older window stays alone for good. */

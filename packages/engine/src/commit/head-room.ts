@@ -1,19 +1,19 @@
 /**
- * Which files of a commit travel in the heads of their shards, without objects of their own.
+ * Which files travel in the heads of their shards, without objects of their own.
  *
- *     a small commit     file ──────────────► head          one request
- *     any other          file ──► object ───► head          two, one after the other
+ *     a small commit, a merge of a few     file ──────────────► head          one request
+ *     any other                            file ──► object ───► head          two, one after the other
  *
- * The merge that takes such a file writes an object, and there is room again.
+ * The merge that makes a larger file of them writes an object, and there is room again.
  *
  * Invariants:
- * - What heads hold stays within the limits of a register, and of the call that reads all of them.
+ * - What heads hold stays within the limits of a register, and of the call that reads all of them: a merge takes no more than it frees.
  * - A store has an object with its first rows: a place without any is taken for a new one.
  */
-import type { ShardState } from '@clortho/manifest';
+import type { FileEntry, ShardState } from '@clortho/manifest';
 import { CALL_BYTES_MAX, REGISTER_BYTES_MAX, type RegisterStore } from '@clortho/registers';
 import { type StoreView, stateOfShard } from '../view/store-view.ts';
-import { debtOf } from './debt.ts';
+import { contentBytesOf, debtOf } from './debt.ts';
 import type { EncodedRows } from './encode-rows.ts';
 
 /**
@@ -22,32 +22,55 @@ import type { EncodedRows } from './encode-rows.ts';
  */
 const SHARED_BYTES = CALL_BYTES_MAX / 6;
 
-/** Returns how many bytes of files a head may hold: what was asked for, or what its register takes at no price. */
-export function headFileBytesOf({ supports }: RegisterStore, asked: number | undefined): number {
-  return Math.min(asked ?? supports.cheapBytes ?? 0, REGISTER_BYTES_MAX / 2);
-}
+/** Up to which a merge fills a head: the commits until the next one need the rest. */
+const MERGED_FRACTION = 1 / 4;
 
-/**
- * Returns those of `files` for which there is room, at most `bytesMax` in a head. What is committed to a log is not among them: it may
- * never be merged.
- */
-export function filesForHeads(
-  files: readonly EncodedRows[],
-  view: StoreView,
-  bytesMax: number,
-): ReadonlySet<EncodedRows> {
-  const chosen = new Set<EncodedRows>();
-  if (bytesMax === 0 || !view.shards.some(hasObjects)) return chosen;
-  const most = Math.min(bytesMax, SHARED_BYTES / view.shards.length);
-  const mergeable = files.filter(({ place }) => place.family.record.kind === 'kv');
-  for (const [shard, own] of groupByShard(mergeable)) {
-    const state = stateOfShard(view, shard);
-    const bytes = own.reduce((sum, file) => sum + file.bytes.length, 0);
-    // Several commits have room: one that takes all of it would send the next ones away.
-    if (state === undefined || bytes > most / 2 || bytes + contentBytesIn(state) > most) continue;
-    for (const file of own) chosen.add(file);
+/** See the module. */
+export class HeadRoom {
+  readonly #bytesMax: number;
+  #carriedBytes = 0;
+
+  /** A head may hold as many bytes of files as were asked for, or as its register takes at no price. */
+  constructor({ supports }: RegisterStore, asked: number | undefined) {
+    this.#bytesMax = Math.min(asked ?? supports.cheapBytes ?? 0, REGISTER_BYTES_MAX / 2);
   }
-  return chosen;
+
+  /** The bytes of all files that were noted and have no object. */
+  get carriedBytes(): number {
+    return this.#carriedBytes;
+  }
+
+  /** Notes files that were added to a shard. */
+  note(files: readonly FileEntry[]): void {
+    this.#carriedBytes += contentBytesOf(files);
+  }
+
+  /** Returns those of `files` for which there is room. What is committed to a log is not among them: it may never be merged. */
+  forCommit(files: readonly EncodedRows[], view: StoreView): ReadonlySet<EncodedRows> {
+    const chosen = new Set<EncodedRows>();
+    if (this.#bytesMax === 0 || !view.shards.some(hasObjects)) return chosen;
+    const most = this.#mostIn(view);
+    const mergeable = files.filter(({ place }) => place.family.record.kind === 'kv');
+    for (const [shard, own] of groupByShard(mergeable)) {
+      const state = stateOfShard(view, shard);
+      const bytes = own.reduce((sum, file) => sum + file.bytes.length, 0);
+      // Several commits have room: one that takes all of it would send the next ones away.
+      if (state === undefined || bytes > most / 2 || bytes + contentBytesIn(state) > most) continue;
+      for (const file of own) chosen.add(file);
+    }
+    return chosen;
+  }
+
+  /** Returns how many bytes a merge within delta may leave in the head: none if an input has an object. */
+  forMerge(inputs: readonly Pick<FileEntry, 'content'>[], state: ShardState, view: StoreView): number {
+    if (inputs.some(({ content }) => content === undefined)) return 0;
+    const freed = contentBytesOf(inputs);
+    return Math.min(freed, MERGED_FRACTION * this.#mostIn(view) - (contentBytesIn(state) - freed));
+  }
+
+  #mostIn({ shards }: StoreView): number {
+    return Math.min(this.#bytesMax, SHARED_BYTES / shards.length);
+  }
 }
 
 function groupByShard(files: readonly EncodedRows[]): Map<number, EncodedRows[]> {

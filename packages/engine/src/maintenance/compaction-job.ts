@@ -8,7 +8,7 @@
  * - Inputs are read past the caches, from memory or disk where they are there: a merge reads every byte once. What had most
  *   of its inputs there goes to disk as well.
  */
-import { ClorthoError, isClorthoError } from '@clortho/base';
+import { ClorthoError, copyBytes, isClorthoError } from '@clortho/base';
 import {
   type DropPlan,
   inputsOf,
@@ -36,6 +36,7 @@ import {
 } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 import { fileEntryOf } from '../commit/file-entry-of.ts';
+import type { HeadRoom } from '../commit/head-room.ts';
 import type { Tuning } from '../options.ts';
 import { copyInTurns } from '../pace.ts';
 import { stateOfShard } from '../view/store-view.ts';
@@ -54,6 +55,7 @@ export interface JobContext {
   readonly manifest: ManifestContext;
   readonly keeper: ViewKeeper;
   readonly tables: Tables;
+  readonly heads: HeadRoom;
   readonly run: MergeRunner;
   readonly rate: ByteRate;
   readonly tuning: Tuning;
@@ -83,12 +85,13 @@ export async function runMerge(
   plan: MergePlan,
   options: MergeRunOptions & { readonly signal: AbortSignal },
 ): Promise<JobResult | undefined> {
-  const { manifest, tuning, run, rate } = context;
+  const { manifest, keeper, heads, tuning, run, rate } = context;
   const { signal } = options;
   const { shard } = planned.head;
   const outputs = new JobOutputs(manifest, () => gcFloorOf(context, shard));
   let bytesRead = 0;
   let bytesNear = 0;
+  let headBytes = plan.output === 'delta' ? heads.forMerge(plan.inputs, planned, keeper.view) : 0;
   const kept: FileEntry[] = [];
   let committed: readonly FileEntry[] = [];
   const succession = new Succession(context.tables, manifest.clock, inputsOf(plan));
@@ -109,11 +112,15 @@ export async function runMerge(
       const place = { family: family.record.number, tier, level, run: age, uniform: file.uniform };
       await rate.spend(summary.bytes, signal);
       const [first] = chunks;
-      const bytes =
+      const whole =
         first !== undefined && chunks.length === 1 ? first : await copyInTurns(chunks, manifest.clock);
+      // In memory of its own size: it stays for as long as its entry.
+      const content = whole.length <= headBytes ? copyBytes(whole) : undefined;
+      headBytes -= content?.length ?? 0;
+      const bytes = content ?? whole;
       const entry = await outputs.add(
         bytes,
-        (id) => fileWith(fileEntryOf(summary, { id, ...place }), { ...bounds, medianExpiry }),
+        (id) => fileWith(fileEntryOf(summary, { id, ...place }), { ...bounds, medianExpiry, content }),
         signal,
       );
       // The output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
@@ -121,6 +128,7 @@ export async function runMerge(
       const isKept = isWanted && context.tables.keep(entry, bytes);
       if (isKept) kept.push(entry);
       const isHeld = tier !== 'history' && (await succession.add(entry, bytes));
+      if (content !== undefined) return [whole];
       return isKept || isHeld || manifest.objects.releasesBytes !== true ? [] : [bytes];
     },
   };
@@ -136,12 +144,13 @@ export async function runMerge(
     salt: manifest.random.uint32(),
   };
   // What could not be written again is tried again when the floor rises once more, or when it is committed.
-  const stopRenewing = context.keeper.onChange(() => void outputs.renew(signal).catch(() => undefined));
+  const stopRenewing = keeper.onChange(() => void outputs.renew(signal).catch(() => undefined));
   try {
     const result = await run(job, io, options);
     const added = await commitPlan(context, planned, family, plan, outputs, signal);
     if (added === undefined) return undefined;
     committed = added;
+    heads.note(committed);
     await succession.complete(committed, signal);
     return {
       isPartial: plan.range !== undefined,
@@ -153,7 +162,7 @@ export async function runMerge(
   } catch (error) {
     if (isClorthoError(error, 'CLORTHO_CORRUPT')) context.tables.distrust(inputsOf(plan));
     if (!(error instanceof VanishedFile)) throw error;
-    await context.keeper.refresh();
+    await keeper.refresh();
     if (!isLiveIn(context, shard, error.file)) return undefined;
     context.tables.tellLost(error);
     throw error;

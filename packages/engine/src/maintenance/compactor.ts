@@ -41,7 +41,8 @@ import {
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Family } from '../catalog/family.ts';
 import { BYTES, RUNS } from '../commit/back-pressure.ts';
-import { dueOf } from '../commit/debt.ts';
+import { dueOf, roomOf } from '../commit/debt.ts';
+import type { HeadRoom } from '../commit/head-room.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { observedJob } from '../metrics/observed-job.ts';
 import type { StoreEvent, TimeMode, Tuning } from '../options.ts';
@@ -72,6 +73,7 @@ export interface CompactorContext {
   readonly catalog: Catalog;
   readonly held: HeldReader;
   readonly tables: Tables;
+  readonly heads: HeadRoom;
   readonly tuning: Tuning;
   readonly time: TimeMode;
   readonly onEvent?: ((event: StoreEvent) => void) | undefined;
@@ -167,7 +169,7 @@ export class Compactor {
 
   /** Creates an idle compactor. */
   constructor(context: CompactorContext) {
-    const { manifest, keeper, tables, tuning } = context;
+    const { manifest, keeper, tables, heads, tuning } = context;
     const threads = tuning.threads ?? THREADS;
     shared(this.#stop.signal); // Every place that failed waits for it.
     this.#context = context;
@@ -186,7 +188,7 @@ export class Compactor {
     const run: MergeRunner = (job, io, options) =>
       pool?.run(job, io, options) ?? executeMerge(job, io, { ...options, clock: this.#clock });
     const rate = new ByteRate(this.#clock, tuning.bytesPerSecond);
-    this.#job = { manifest, keeper, tables, run, rate, tuning };
+    this.#job = { manifest, keeper, tables, heads, run, rate, tuning };
   }
 
   /** Begins to compact in the background, after every change of the view. */
@@ -435,6 +437,7 @@ export class Compactor {
     const { runs, bytes } = dueOf(delta, record, tuning);
     if (runs >= (tuning.runsSoft ?? RUNS[record.kind].soft)) return false;
     if (bytes >= (tuning.debtBytesSoft ?? BYTES.soft)) return false;
+    if (record.kind === 'kv' && roomOf(delta, tuning.runsHard ?? RUNS.kv.hard, tuning) <= 0) return false;
     this.#alarm.set(leftMs);
     return true;
   }

@@ -41,11 +41,11 @@ export class JobOutputs {
     this.#floor = floor;
   }
 
-  /** Uploads a file and returns it as it is listed first. */
+  /** Uploads a file, unless its entry has its content, and returns it as it is listed first. */
   async add(bytes: Uint8Array, entryOf: (id: string) => FileEntry, signal: AbortSignal): Promise<FileEntry> {
     const floor = this.#floor();
     const entry = entryOf(this.#manifest.ids.mint(floor));
-    await this.#manifest.objects.put(objectKey(entry.id), bytes, { signal });
+    if (entry.content === undefined) await this.#manifest.objects.put(objectKey(entry.id), bytes, { signal });
     await this.#inOrder.run(async () => {
       this.#outputs = [...this.#outputs, { entry, floor }];
     });
@@ -93,6 +93,7 @@ export class JobOutputs {
   async #copy(entry: FileEntry, floor: string, signal: AbortSignal | undefined): Promise<FileEntry> {
     const { ids, objects } = this.#manifest;
     const id = ids.mint(floor);
+    if (entry.content !== undefined) return fileWith(entry, { id });
     try {
       await objects.put(objectKey(id), await objects.get(objectKey(entry.id), { signal }), { signal });
     } catch (error) {
