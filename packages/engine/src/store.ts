@@ -562,6 +562,7 @@ export class Store {
       finish('commits', this.#committer.drain()),
       finish('compaction', this.#compactor.close()),
       finish('pins', this.#session.close()),
+      finish('folds', this.#parts.manifest.folds?.close()),
       finish('refresh', this.#refreshing),
     ]);
     try {

@@ -1,5 +1,6 @@
 /** Garbage collection: deletes what nothing references, and nothing else. */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, systemClock } from '@clortho/base';
+import type { ObjectStore } from '@clortho/object-store';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
@@ -362,4 +363,27 @@ describe('gc', () => {
     expect(text(await reading)).toBe('w');
     await Promise.all([reader.close(), writer.close()]);
   });
+});
+
+it('commits go on beside a checkpoint whose reply is late, and do not name it once it was collected', async () => {
+  const [clock, backends, gate] = [virtualClock(), newBackends(), newGate()];
+  let late: string | undefined;
+  const put: ObjectStore['put'] = async (key, bytes) => {
+    await backends.objects.put(key, bytes);
+    if (!key.startsWith('checkpoint/') || late !== undefined) return;
+    late = key;
+    await gate.wait();
+  };
+  const objects = { ...hookedObjects(backends.objects, () => undefined), put };
+  await using store = await open('memory:', { ...quiet, ...backends, objects, clock });
+  for (let index = 0; index < 20; index += 1) await store.put(`k${index}`, 'v');
+  await gate.reached;
+  for (let pass = 0; pass < 2; pass += 1) await clock.advance(100).then(() => store.gc());
+  expect(await objectKeys(backends.objects, 'checkpoint/')).toEqual([]);
+  gate.open();
+  await systemClock.sleep(0);
+  await store.put('last', 'v');
+  expect(await objectKeys(backends.objects, 'checkpoint/')).toHaveLength(1);
+  await using other = await open('memory:', { ...quiet, ...backends, clock });
+  expect(await rowsOf(other.scan())).toHaveLength(21);
 });

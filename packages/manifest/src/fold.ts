@@ -4,9 +4,9 @@
  * Invariants:
  * - Committed edits are folded, and a large one together with its own commit. That segment is of this attempt alone:
  *   reused after a lost race, it would erase the winner.
- * - The tail stays within {@link TAIL_BYTES_MAX}, or twice that while no object can be written: all heads of a store are read in one call. What folding cannot shorten, such as
- *   horizons, does not count, or a head that has many would be folded by every change; nor does the content of files, which
- *   whoever adds it keeps within bounds.
+ * - The tail stays within {@link TAIL_BYTES_MAX}, half as much again while it is folded, twice that while no object can be written: all
+ *   heads of a store are read in one call. What folding cannot shorten, such as horizons, does not count, or a head that has many would
+ *   be folded by every change; nor does the content of files, which whoever adds it keeps within bounds.
  */
 import { REGISTER_BYTES_MAX } from '@clortho/registers';
 import { encodedEditBytes } from './codec.ts';
@@ -14,7 +14,7 @@ import { contentBytesOf, type Edit } from './edit.ts';
 import type { Head } from './head.ts';
 import { composeSegments, type Segment, type SegmentReference, segmentOf, segmentSize } from './segment.ts';
 
-/** The most edits that a tail holds. */
+/** A tail of so many edits is folded. */
 export const TAIL_EDITS_MAX = 16;
 /** An edit that would make the tail longer than this comes after a fold. */
 export const TAIL_BYTES_MAX = 5120;
@@ -40,10 +40,26 @@ export function needsFold(
   return headBytes + editBytes > TAIL_BYTES_MAX && factBytes([...head.tail, edit]) > TAIL_BYTES_MAX;
 }
 
+/** Tells whether an edit may join a tail that is being folded. Room is left for those that come if the fold fails. */
+export function fitsWhileFolded(
+  head: Head,
+  headBytes: number,
+  edit: Edit,
+  tailEditsMax: number = TAIL_EDITS_MAX,
+): boolean {
+  return head.tail.length < 2 * tailEditsMax && fits(head, headBytes, edit, 1.5 * TAIL_BYTES_MAX);
+}
+
 /** Tells whether an edit may join a tail that is due and cannot be folded: that may become twice as long. */
 export function fitsUnfolded(head: Head, headBytes: number, edit: Edit): boolean {
-  const fitsRegister = headBytes + encodedEditBytes(edit) <= REGISTER_BYTES_MAX;
-  return fitsRegister && factBytes([...head.tail, edit]) <= 2 * TAIL_BYTES_MAX;
+  return fits(head, headBytes, edit, 2 * TAIL_BYTES_MAX);
+}
+
+function fits(head: Head, headBytes: number, edit: Edit, tailBytesMax: number): boolean {
+  const bytes = headBytes + encodedEditBytes(edit);
+  return (
+    bytes <= REGISTER_BYTES_MAX && (bytes <= tailBytesMax || factBytes([...head.tail, edit]) <= tailBytesMax)
+  );
 }
 
 /** Tells whether an edit is too large for a tail. */

@@ -1,4 +1,5 @@
 /** The public names of `@clortho/manifest`. */
+export { BackgroundFolds } from './background-folds.ts';
 export {
   decodeHead,
   decodeSegment,

@@ -2,6 +2,7 @@
 import type { Clock, IdSource, Random } from '@clortho/base';
 import type { ObjectStore } from '@clortho/object-store';
 import type { RegisterStore } from '@clortho/registers';
+import type { BackgroundFolds } from './background-folds.ts';
 
 /** What changing shards needs from outside. */
 export interface ManifestContext {
@@ -14,4 +15,6 @@ export interface ManifestContext {
   readonly settleMsMax?: number | undefined;
   /** How many edits a tail holds before it is folded; `TAIL_EDITS_MAX` by default. With 0 every edit is taken as large. */
   readonly tailEditsMax?: number | undefined;
+  /** With these, changes go on while a tail is folded; without, the change that finds it due waits. Whoever made them closes them. */
+  readonly folds?: BackgroundFolds | undefined;
 }

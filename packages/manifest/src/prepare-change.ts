@@ -5,16 +5,17 @@
  *
  * Preparing changes nothing that anyone sees: a tail that is due, or whose edit is too large for a head, is folded
  * into a new object, which only the prepared head names. A change that is never swapped in leaves at most that object
- * as garbage.
+ * as garbage. Who changes a shard again and again need not wait for that object: see `background-folds.ts`.
  *
  * Invariants:
  * - A large edit is folded anew for every attempt to commit it. (See `fold.ts`.)
  * - Objects that a change introduces have ids at or above the gcFloor of the head that it replaces.
  */
 import { ClorthoError, isClorthoError, type Random } from '@clortho/base';
+import type { Folded } from './background-folds.ts';
 import { checkReadable, encodeHead, encodeSegment } from './codec.ts';
 import { type Edit, withoutContent } from './edit.ts';
-import { fitsUnfolded, isLargeEdit, needsFold, planFold } from './fold.ts';
+import { fitsUnfolded, fitsWhileFolded, isLargeEdit, needsFold, planFold } from './fold.ts';
 import { advanceHead, type Head, type HeadPatch } from './head.ts';
 import type { ManifestContext } from './manifest-context.ts';
 import { segmentKey, segmentSize } from './segment.ts';
@@ -31,9 +32,6 @@ export interface PreparedChange {
   /** The state of the shard once the swap was applied. */
   readonly next: ShardState;
 }
-
-/** What folding changes of a state. */
-type Folded = Pick<ShardState, 'head' | 'folded'>;
 
 /** Returns a token for a change: 96 random bits as 21 characters. */
 export function mintToken(random: Random): string {
@@ -73,19 +71,19 @@ export async function prepareChange(
     const { folded } = state;
     next = await foldTail(context, { head: advanceHead(head, edit, patch), files, folded }, version);
   } else {
-    const isDue = needsFold(head, state.headBytes, edit, context.tailEditsMax);
     const unfolded = (error: unknown): Folded => {
       // Or a full disk would stay full: garbage is deleted only below a floor that was raised.
       const isExcused = patch.gcFloor !== undefined && isClorthoError(error, 'CLORTHO_UNAVAILABLE');
       if (isExcused && fitsUnfolded(head, state.headBytes, edit)) return state;
       throw error;
     };
-    const base = isDue ? await foldTail(context, state, version).catch(unfolded) : state;
+    const base = await withRoomFor(context, state, edit).catch(unfolded);
     const isRemoved = (id: string): boolean => edit.removed.some((file) => file.id === id);
     const kept = edit.removed.length === 0 ? base.head : withoutContents(base.head, isRemoved);
     next = { head: advanceHead(kept, edit, patch), folded: base.folded };
   }
   const value = encodeHead(next.head);
+  context.folds?.note(head.shard, edit.token);
   return {
     shard: head.shard,
     expect: version,
@@ -142,17 +140,35 @@ export function prepareSeal(state: ShardState, token: string): PreparedChange {
   };
 }
 
+/** Returns a state with a tail that `edit` may join: folded if it is due, now or by a fold that began earlier. */
+async function withRoomFor(context: ManifestContext, state: ShardState, edit: Edit): Promise<Folded> {
+  const { folds, tailEditsMax } = context;
+  const { head, headBytes } = state;
+  if (!needsFold(head, headBytes, edit, tailEditsMax)) return state;
+  const write = (signal?: AbortSignal): Promise<Folded> => foldTail(context, state, head.version, signal);
+  const mayGoOn = fitsWhileFolded(head, headBytes, edit, tailEditsMax);
+  const begun = folds?.of(head);
+  // A change that adds no file is seldom followed by another.
+  if (begun === undefined)
+    return mayGoOn && edit.added.length > 0 && folds?.begin(head, write) ? state : write();
+  if (mayGoOn && !begun.isOver) return state;
+  const rest = await begun.applyTo(head);
+  if (rest === undefined) return write();
+  return withRoomFor(context, { ...state, ...rest, headBytes: encodeHead(rest.head).length }, edit);
+}
+
 /** Moves the tail of a head into a new segment; `version` is that of the register. */
 async function foldTail(
   context: ManifestContext,
   { head, files, folded }: Folded & Pick<ShardState, 'files'>,
   version: number,
+  signal?: AbortSignal,
 ): Promise<Folded> {
   const { segment, kept } = await planFold(head, (reference) =>
-    loadSegment(context.objects, head, reference),
-  ).catch((error: unknown) => explainVanished(context, head.shard, version, error));
+    loadSegment(context.objects, head, reference, signal),
+  ).catch((error: unknown) => explainVanished(context, head.shard, version, error, signal));
   const id = context.ids.mint(head.gcFloor);
-  await context.objects.put(segmentKey(id), encodeSegment(head.store, head.shard, segment));
+  await context.objects.put(segmentKey(id), encodeSegment(head.store, head.shard, segment), { signal });
   const reference = { id, from: segment.from, to: segment.to, size: segmentSize(segment) };
   const stillFolded = new Map<string, ShardFiles>([[id, files]]);
   for (const { id } of kept) {
@@ -168,9 +184,10 @@ async function explainVanished(
   shard: number,
   version: number,
   error: unknown,
+  signal: AbortSignal | undefined,
 ): Promise<never> {
   if (!(error instanceof VanishedSegment)) throw error;
-  const [register] = await registers.read([headKey(shard)]);
+  const [register] = await registers.read([headKey(shard)], { signal });
   if (register === undefined || register.version <= version) throw error;
   throw new ClorthoError(
     'CLORTHO_CONFLICT',

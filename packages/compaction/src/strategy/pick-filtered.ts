@@ -55,7 +55,7 @@ export function pickFiltered(state: CompactionState, options: KvOptions): MergeP
 function firstDue(clusters: readonly Cluster[], bytesMax: number): readonly Cluster[] {
   let start = clusters.findIndex(({ isDue }) => isDue);
   if (start < 0) return [];
-  let [end, bytes] = [start, 0];
+  let [end, bytes] = [start + 1, (clusters[start] as Cluster).bytes];
   for (; clusters[end]?.isDue === true && bytes < bytesMax; end += 1)
     bytes += (clusters[end] as Cluster).bytes;
   // By one of them: many that are due are no reason to write large ones again that are not.

@@ -83,6 +83,10 @@ describe('an open window of many commits', () => {
     expect(logStrategy({ levelRuns: 4, inputBytesMax: 950 })(stateOf(files)).kind).toBe('nothing');
   });
 
+  it.each([1, 0, Number.NaN])('is refused levels of %d runs, which would be merged for ever', (levelRuns) => {
+    expect(() => logStrategy({ levelRuns })).toThrow(`at least two runs: levelRuns=${levelRuns}`);
+  });
+
   it('leaves large runs of higher levels as they are when it closes', () => {
     const files = [810, 820].map((run) => delta({ id: `f${run}`, run, level: 2 }));
     expect(logStrategy({ windowMicros: 100, bytesMax: 1500 })(stateOf(files)).kind).toBe('nothing');

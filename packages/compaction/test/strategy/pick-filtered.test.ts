@@ -34,6 +34,7 @@ describe('a file of which a row filter lets half go', () => {
     expect(ids(kvStrategy()(stateOf(files, { horizon: 50 })))).toEqual(['due', 'next']);
     const first = kvStrategy({ partBytesMax: 100 })(stateOf(files, { horizon: 50 })) as Work;
     expect(ids(first)).toEqual(['due']);
+    expect(ids(kvStrategy({ partBytesMax: 0 })(stateOf(files, { horizon: 50 })))).toEqual(['due']);
     expect(ids(kvStrategy()(stateOf(files, { horizon: 50, ...underWay([first]) })))).toEqual([]);
     expect(ids(kvStrategy()(stateOf(files, { horizon: 50, busy: new Set(['due']) })))).toEqual(['next']);
   });

@@ -10,7 +10,13 @@ import {
   systemRandom,
   throwIfAborted,
 } from '@clortho/base';
-import { decodeShardMap, type ManifestContext, SHARD_MAP_KEY, type ShardMap } from '@clortho/manifest';
+import {
+  BackgroundFolds,
+  decodeShardMap,
+  type ManifestContext,
+  SHARD_MAP_KEY,
+  type ShardMap,
+} from '@clortho/manifest';
 import type { Register } from '@clortho/registers';
 import { Catalog } from '../catalog/catalog.ts';
 import { CLAIMS, claimPlace } from '../catalog/claim.ts';
@@ -151,7 +157,15 @@ async function openOn(
     checkAgainst(found.record, found.map, options);
   }
   const tailEditsMax = options.tuning?.tailEdits;
-  const manifest: ManifestContext = { objects, registers, clock, random, ids, tailEditsMax };
+  const manifest: ManifestContext = {
+    objects,
+    registers,
+    clock,
+    random,
+    ids,
+    tailEditsMax,
+    folds: new BackgroundFolds(),
+  };
   const catalog = await Catalog.of(registers, objects.name, found.record, options.families ?? {});
   // The heads are read first: nothing is added to a store that cannot be opened.
   const viewed = ViewKeeper.open(manifest, found.record.id, found.map, options.signal);

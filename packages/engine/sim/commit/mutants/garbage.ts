@@ -116,6 +116,13 @@ export const GARBAGE_MUTANTS: readonly Mutant[] = [
     runsMax: 1500,
   },
   {
+    name: 'a checkpoint that was written in the background is named though others have folded since',
+    edits: [
+      { file: 'manifest/dist/background-folds.js', find: 'return isAfterSame &&', replace: 'return true ||' },
+    ],
+    runsMax: 1500,
+  },
+  {
     name: 'a head forgets the content of files that are still there',
     edits: [
       {
