@@ -247,16 +247,15 @@ it('a merge that writes a checkpoint for one shard holds up no commit to another
   const objects = hookedObjects(backends.objects, (call, key) =>
     isMerging && call === 'put' && key.startsWith('checkpoint/') ? gate.wait() : undefined,
   );
-  const store = await open('memory:', { ...backends, ...quiet, objects, shards: ['m'] });
-  // Two edits before each merge, which is the third: one of sixteen is due to write a checkpoint.
-  let merging: Promise<unknown> = Promise.resolve();
-  for (let isReached = false; !isReached; isMerging = false) {
-    await store.put('z', 'v');
-    await store.put('z', 'w');
-    isMerging = true;
-    merging = store.compact();
-    isReached = await Promise.race([merging.then(() => false), gate.reached.then(() => true)]);
-  }
+  // Every change waits for a checkpoint of its own.
+  const tuning = { ...quiet.tuning, tailEdits: 0 };
+  const store = await open('memory:', { ...backends, ...quiet, objects, tuning, shards: ['m'] });
+  await store.put('z', 'v');
+  await store.put('z', 'w');
+  isMerging = true;
+  const merging = store.compact();
+  await gate.reached;
+  isMerging = false;
   await store.put('a', 'b');
   gate.open();
   await merging;
