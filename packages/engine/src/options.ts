@@ -166,7 +166,7 @@ export interface Tuning {
   readonly blockBytes?: number | undefined;
   /** The size at which compaction begins a new file; 32 MiB. */
   readonly fileBytes?: number | undefined;
-  /** Runs that a delta tier may hold before the newest are merged with each other; 6. Four runs in heads count as one. */
+  /** Runs that a delta tier may hold before the newest are merged with each other; 6. Four runs in heads count as one, up to three more in all. */
   readonly deltaRuns?: number | undefined;
   /** The width of the newest History buckets; one hour. */
   readonly historyBucketMs?: number | undefined;
@@ -180,7 +180,7 @@ export interface Tuning {
   readonly jobs?: number | undefined;
   /**
    * Commits to a family of a shard are delayed while its delta tier has more runs than the soft limit, and stopped from the
-   * hard one on: 8 and 11 of a `kv` family. Of a log, only runs that are due to be merged count: 64 and 256. Where no merge is
+   * hard one on: 8 and 11 of a `kv` family, whose runs in heads count for the hard one only. Of a log, only runs that are due to be merged count: 64 and 256. Where no merge is
    * due, nothing waits.
    */
   readonly runsSoft?: number | undefined;
@@ -188,7 +188,7 @@ export interface Tuning {
   /** The same by the bytes of runs that were never merged; 512 MiB and 2 GiB. */
   readonly debtBytesSoft?: number | undefined;
   readonly debtBytesHard?: number | undefined;
-  /** Edits that a shard's head holds before they are folded into a checkpoint; 16. */
+  /** Edits that a shard's head holds before they are folded into a checkpoint, and as many more meanwhile; 16. */
   readonly tailEdits?: number | undefined;
   /**
    * Files of small commits are kept in the head of their shard, up to so many bytes, until they are merged: such a commit waits for the

@@ -87,7 +87,7 @@ export interface StoreStats {
   readonly space: SpaceStats;
   /** Since the store was opened. */
   readonly amplification: Amplification;
-  /** What was committed and never merged, over all families and shards. */
+  /** What was committed and never merged, and what has no object, over all families and shards. */
   readonly pending: Debt;
   readonly queued: { readonly batches: number; readonly bytes: number };
   readonly backPressure: BackPressureStats;

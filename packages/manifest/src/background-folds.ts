@@ -8,6 +8,7 @@
  * - Such a segment covers committed versions only, so a lost race does not spoil it.
  * - It is named only by a head that has the same segments before it and those edits in its tail, and whose gcFloor is not above its id.
  * - Only who made the last change begins one: a process that makes one change and ends would leave garbage, and the tail as it was.
+ * - Who has lost a race tries again without folding: a writer that does not pause for its folds would be faster every time.
  */
 import { shared } from '@clortho/base';
 import type { Head } from './head.ts';
@@ -58,8 +59,8 @@ export class BackgroundFold {
 export class BackgroundFolds {
   /** By shard, the last one that was begun, … */
   readonly #folds = new Map<number, BackgroundFold>();
-  /** … and the token of the last change that was prepared. */
-  readonly #tokens = new Map<number, string>();
+  /** … and the token of the last change, unless that was lost. */
+  readonly #tokens = new Map<number, string | undefined>();
   readonly #stop = new AbortController();
 
   /** Creates them, with none under way. */
@@ -67,9 +68,14 @@ export class BackgroundFolds {
     shared(this.#stop.signal);
   }
 
-  /** Notes a change that was prepared. */
-  note(shard: number, token: string): void {
+  /** Notes a change that was applied, by its token, or that one was lost. */
+  note(shard: number, token: string | undefined): void {
     this.#tokens.set(shard, token);
+  }
+
+  /** Tells whether the last change of a shard was lost. */
+  hasLost(shard: number): boolean {
+    return this.#tokens.has(shard) && this.#tokens.get(shard) === undefined;
   }
 
   /** Returns the fold of the beginning of this head's tail, if one was begun. */

@@ -83,7 +83,6 @@ export async function prepareChange(
     next = { head: advanceHead(kept, edit, patch), folded: base.folded };
   }
   const value = encodeHead(next.head);
-  context.folds?.note(head.shard, edit.token);
   return {
     shard: head.shard,
     expect: version,
@@ -148,9 +147,11 @@ async function withRoomFor(context: ManifestContext, state: ShardState, edit: Ed
   const write = (signal?: AbortSignal): Promise<Folded> => foldTail(context, state, head.version, signal);
   const mayGoOn = fitsWhileFolded(head, headBytes, edit, tailEditsMax);
   const begun = folds?.of(head);
-  // A change that adds no file is seldom followed by another.
-  if (begun === undefined)
-    return mayGoOn && edit.added.length > 0 && folds?.begin(head, write) ? state : write();
+  if (begun === undefined) {
+    if (!mayGoOn || folds === undefined) return write();
+    // A change that adds no file is seldom followed by another.
+    return folds.hasLost(head.shard) || (edit.added.length > 0 && folds.begin(head, write)) ? state : write();
+  }
   if (mayGoOn && !begun.isOver) return state;
   const rest = await begun.applyTo(head);
   if (rest === undefined) return write();

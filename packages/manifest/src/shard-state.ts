@@ -131,10 +131,19 @@ function foldedBefore(head: Head, known: ShardState | undefined): Map<string, Sh
   const folded = new Map<string, ShardFiles>();
   if (known === undefined) return folded;
   for (const { id, to } of head.segments) {
-    const files = to === known.head.version ? known.files : known.folded.get(id);
+    const files = known.folded.get(id) ?? filesAt(known, to);
     if (files !== undefined) folded.set(id, files);
   }
   return folded;
+}
+
+/** Returns the files at a version that the tail of `state` leads to, if that takes no request. */
+function filesAt({ head, files, folded }: ShardState, version: number): ShardFiles | undefined {
+  if (version === head.version) return files;
+  if (version > head.version || version < tailStart(head)) return undefined;
+  const last = head.segments.at(-1);
+  const start: ShardFiles | undefined = last === undefined ? new Map() : folded.get(last.id);
+  return start && head.tail.slice(0, version - tailStart(head)).reduce(applyChange, start);
 }
 
 /** Returns the files after the last segment, loading those above the newest one in `folded`, and adds theirs to it. */

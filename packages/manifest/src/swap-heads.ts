@@ -34,6 +34,16 @@ export async function swapHeads(
   prepared: readonly PreparedChange[],
   others: readonly RegisterChange[] = [],
 ): Promise<'applied' | 'lost'> {
+  const outcome = await pursue(context, prepared, others);
+  for (const { shard, token } of prepared) context.folds?.note(shard, outcome === 'lost' ? undefined : token);
+  return outcome;
+}
+
+async function pursue(
+  context: ManifestContext,
+  prepared: readonly PreparedChange[],
+  others: readonly RegisterChange[],
+): Promise<'applied' | 'lost'> {
   const changes: RegisterChange[] = [
     ...prepared.map(({ shard, expect, value }) => ({ key: headKey(shard), expect, value })),
     ...others,

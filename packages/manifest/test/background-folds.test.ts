@@ -10,6 +10,7 @@ import type { ManifestContext } from '../src/manifest-context.ts';
 import { prepareChange } from '../src/prepare-change.ts';
 import { allFiles } from '../src/shard-files.ts';
 import { loadState, type ShardState } from '../src/shard-state.ts';
+import { swapHeads } from '../src/swap-heads.ts';
 import { editOf, entryOf, STORE } from './support/entries.ts';
 import { commit, createShards, headBytes, memoryContext } from './support/store.ts';
 
@@ -120,11 +121,44 @@ it('a lost race does not spoil the segment', async () => {
   const rig = await Rig.full();
   await rig.add();
   await rig.end(0);
-  await prepareChange(rig.context, rig.state, rig.edit(), {});
+  const late = await prepareChange(rig.context, rig.state, rig.edit(), {});
   await rig.add(1, rig.plain);
+  expect(await swapHeads(rig.context, [late])).toBe('lost');
   await rig.add();
   await rig.expectSegments(4);
   expect(rig.puts).toHaveLength(1);
+});
+
+it('who has lost a race tries again without folding, as long as there is room', async () => {
+  const rig = await Rig.full();
+  const guest = { ...rig.plain, tailEditsMax: 4, folds: new BackgroundFolds() };
+  const loseAndRetry = async (): Promise<void> => {
+    const late = await prepareChange(guest, rig.state, rig.edit(), {});
+    await rig.add();
+    expect(await swapHeads(guest, [late])).toBe('lost');
+    await rig.add(1, guest);
+  };
+  await loseAndRetry();
+  await rig.expectSegments();
+  await rig.add();
+  await loseAndRetry();
+  await rig.expectSegments(8);
+});
+
+it('a follower that has seen every change knows the files after the segment', async () => {
+  const rig = await Rig.full();
+  const { objects, registers } = rig.plain;
+  let follower: ShardState | undefined;
+  for (let change = 0; change < 40; change += 1) {
+    await rig.add();
+    if (change % 3 === 2) rig.puts.at(-1)?.end();
+    await systemClock.sleep(0);
+    const { gets } = objects.counters;
+    follower = await loadState(objects, { store: STORE, shard: 0 }, await headBytes(registers), follower);
+    expect(objects.counters.gets).toBe(gets);
+    expect(follower.folded).toEqual(rig.state.folded);
+  }
+  expect(follower?.folded.size).toBeGreaterThan(1);
 });
 
 it('a segment below the floor of garbage is not named', async () => {
