@@ -176,7 +176,7 @@ export interface Tuning {
   readonly baseBytes?: number | undefined;
   /** Merges into base of more than this are cut in keys into parts of about this size; 256 MiB. */
   readonly partBytes?: number | undefined;
-  /** Jobs of compaction that run at the same time; 3. Of several, one is kept for small merges of what was just written. */
+  /** Jobs of compaction that run at the same time; 3. Of several, one is kept for small merges of what was just written; without it, writers may wait for a large one. */
   readonly jobs?: number | undefined;
   /**
    * Commits to a family of a shard are delayed while its delta tier has more runs than the soft limit, and stopped from the
@@ -195,7 +195,7 @@ export interface Tuning {
    * registers only. By default what costs nothing: 128 KiB in LMDB, 64 KiB in S3, 4 KiB in DynamoDB, 0 in memory.
    */
   readonly headFileBytes?: number | undefined;
-  /** Bytes that compaction may read and write per second, all jobs together. Not limited by default. */
+  /** Bytes that compaction may read and write per second, all jobs together; merges of runs in heads count, and do not wait. Not limited by default. */
   readonly bytesPerSecond?: number | undefined;
   /** Files from a commit of at least this size, with keys of their own, go into base without a merge, unless a filter has to see them; 8 MiB. */
   readonly moveBytes?: number | undefined;

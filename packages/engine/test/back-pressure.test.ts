@@ -1,4 +1,5 @@
 /** Writes while compaction has fallen behind: delayed, stopped, refused, let through. */
+import { randomBytes } from 'node:crypto';
 import { abortable, ClorthoError, systemClock } from '@clortho/base';
 import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
@@ -259,6 +260,52 @@ describe('writes to a place where compaction has fallen behind', () => {
     expect((await store.stats()).backPressure.delays).toBe(0);
     await store.close();
     expect(clock.pending).toBe(0);
+  });
+
+  it('leave no more than eleven runs where a shared commit and four of their own begin at seven', async () => {
+    const [clock, backends, gate, swaps] = [virtualClock(), newBackends(), newGate(), newGate()];
+    let isSlow = false;
+    const registers = hookedRegisters(backends.registers, (call) => {
+      if (call === 'list') return gate.wait();
+      return call === 'swap' && isSlow ? swaps.wait() : undefined;
+    });
+    const own = { threads: 0, headFileBytes: 100_000 };
+    const store = await open('memory:', { ...backends, registers, clock, tuning: own, refreshMs: 1e9 });
+    await write(store, clock, 7, 0);
+    isSlow = true;
+    const alone = (key: string): Promise<unknown> => store.put(key, 'v', { ifAbsent: true });
+    const rest = Promise.all([store.put('shared', 'v'), ...['a', 'b', 'c', 'd'].map(alone)]);
+    await isDoneWithin(clock, rest, 100);
+    swaps.open();
+    expect(await isDoneWithin(clock, rest, 100)).toBe(false);
+    expect((await store.stats()).totals.delta.runs).toBe(11);
+    gate.open();
+    await rest;
+    await store.close();
+  });
+
+  it('go on, small as they are, beside a merge into base that holds nine runs and has used up the rate', async () => {
+    const [clock, backends, gate] = [virtualClock(), newBackends(), newGate()];
+    let isNext = false;
+    const objects = hookedObjects(backends.objects, (call, key) => {
+      if (!isNext || call !== 'put' || !key.startsWith('sst/')) return undefined;
+      isNext = false;
+      return gate.wait();
+    });
+    const own = { threads: 0, headFileBytes: 4096, bytesPerSecond: 100_000 };
+    const store = await open('memory:', { ...backends, objects, clock, tuning: own, refreshMs: 1e9 });
+    await store.put('large', randomBytes(2 ** 21));
+    await write(store, clock, 8, 0);
+    isNext = true;
+    const compacting = store.compact();
+    while (!(await isDoneWithin(clock, gate.reached, 100)));
+    for (let index = 0; index < 40; index += 1) {
+      expect(await isDoneWithin(clock, store.put(`later ${index}`, randomBytes(50)), 100)).toBe(true);
+      expect((await store.stats()).totals.delta.runs).toBeOneOf([10, 11]);
+    }
+    gate.open();
+    await compacting;
+    await store.close();
   });
 
   it('are not held back by what a log keeps', async () => {

@@ -28,6 +28,7 @@ import {
   mergedDeletes,
   type Run,
   rangesOverlap,
+  takenRunsMax,
 } from './runs.ts';
 import { TakenKeys } from './taken-keys.ts';
 
@@ -37,7 +38,7 @@ const LIGHT_FRACTION = 0.3;
 /** Returns the merge into base that is due, if any: where delta is largest in proportion to what lies below. */
 export function pickBase(state: CompactionState, options: KvOptions): MergePlan | undefined {
   const all = deltaRuns(state);
-  const runs = withoutLightest(untilReplaced(state, all));
+  const runs = withoutLightest(untilReplaced(state, all.slice(0, takenRunsMax(all, options))));
   // Of those that have no object, the room for them is the limit; those that are being merged are about to be one.
   const stored = all.filter((run) => !isContent(run));
   const staying = stored.filter((run) => !isGoing(state, run));

@@ -15,10 +15,10 @@
  * - The inputs are contiguous in age; busy runs end a stretch.
  * - If nothing is under way and there are more than so many runs with objects, or three more of any kind, a merge is due.
  */
-import { CONTENT_RUNS_EXTRA, type KvOptions } from './options.ts';
+import type { KvOptions } from './options.ts';
 import type { CompactionState, MergePlan } from './plan.ts';
 import { readableOf } from './readable.ts';
-import { bytesOf, deltaRuns, isContent, type Run } from './runs.ts';
+import { areCrowded, bytesOf, deltaRuns, isContent, type Run, takenRunsMax } from './runs.ts';
 
 /** Runs without objects are few bytes and cost a reader no request: there may be more of them, and fewer merges. */
 const CONTENT_RUN_WEIGHT = 1 / 4;
@@ -26,17 +26,17 @@ const CONTENT_RUN_WEIGHT = 1 / 4;
 /** Returns the merge within the delta tier that is due, if any. */
 export function pickDelta(state: CompactionState, options: KvOptions): MergePlan | undefined {
   const runs = deltaRuns(state);
-  const all = stretches(runs);
-  const excess = all.reduce((sum, stretch) => sum + weightOf(stretch), 0) - options.deltaRuns;
-  const areMany = runs.length > options.deltaRuns + CONTENT_RUNS_EXTRA;
-  if (excess <= 0 && !areMany) return undefined;
+  const excess = stretches(runs).reduce((sum, stretch) => sum + weightOf(stretch), 0) - options.deltaRuns;
+  if (excess <= 0 && !areCrowded(runs, options)) return undefined;
   const small = longestWithoutObjects(runs);
   if (small.length > 1 && excess <= CONTENT_RUN_WEIGHT * (small.length - 1))
     return planDelta(state, options, small, `${small.length} delta runs without objects`);
-  // Busy runs are about to be fewer.
-  if (excess <= 0 && all.some(({ isBusy }) => isBusy)) return undefined;
-  const free = all.filter((one) => !one.isBusy && one.runs.length > 1);
-  const [best] = free
+  // What is under way will make room. Until then, only what has come since is merged for that.
+  const first = excess > 0 ? 0 : runs.findLastIndex(({ isBusy }) => isBusy) + 1;
+  const cut = Math.max(first, takenRunsMax(runs, options));
+  const [best] = [runs.slice(first, cut), runs.slice(cut)]
+    .flatMap(stretches)
+    .filter((stretch) => !stretch.isBusy && stretch.runs.length > 1)
     .map((stretch) => lightest(stretch.runs, options.inputBytesMax))
     .sort((left, right) => right.ratio - left.ratio);
   return best && planDelta(state, options, best.runs, `${best.runs.length} of too many delta runs`);

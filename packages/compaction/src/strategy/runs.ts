@@ -2,6 +2,7 @@
 import { compareBytes } from '@clortho/base';
 import type { KeyRange } from '../versions/clip-range-deletes.ts';
 import type { CompactionFile } from './compaction-file.ts';
+import { CONTENT_RUNS_EXTRA, type KvOptions } from './options.ts';
 import type { CompactionState } from './plan.ts';
 
 /** Files of one age, disjoint in keys. */
@@ -37,6 +38,20 @@ export function deltaRuns(state: CompactionState): Run[] {
 /** Tells whether all of a run is in the manifest: no request is needed to read it. */
 export function isContent(run: Run): boolean {
   return run.files.every(({ content }) => content !== undefined);
+}
+
+/** Tells whether runs are too many although some have no objects, and weigh little. */
+export function areCrowded(runs: readonly Run[], { deltaRuns }: KvOptions): boolean {
+  return runs.length > deltaRuns + CONTENT_RUNS_EXTRA && runs.some(isContent);
+}
+
+/**
+ * Returns how many of the oldest runs a merge that may take long can have. Writers stop at two more: there, small commits go on beside
+ * it, each merged with the one before. Still more runs are a backlog, which is taken as it is.
+ */
+export function takenRunsMax(runs: readonly Run[], options: KvOptions): number {
+  const most = options.deltaRuns + CONTENT_RUNS_EXTRA;
+  return areCrowded(runs, options) && runs.length <= most + 2 ? most : runs.length;
 }
 
 /** Returns the files of a tier in key order, ties by id: the order of plans, whatever the order of the state. */

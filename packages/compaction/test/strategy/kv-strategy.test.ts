@@ -118,13 +118,26 @@ describe('runs without objects', () => {
     ['hhohhhhohh', 'defg'],
     ['OOOOOOhhhh', 'ghij'],
     ['oooooHHHHHh', ''],
-    ['OOOOOOohoh', ''],
-  ])('become one where they are most: of %s "%s"', (runs, merged) => {
+    ['OOOOOOohoh', 'ghi'],
+    ['OOOOOOOOOoh', 'jk'],
+    ['OOOOOOOOoh', ''],
+    ['OOOOOOoooo', ''],
+  ])('make it so that of %s "%s" are merged', (runs, merged) => {
     expect(ids(strategy(stateWith(runs))).join('')).toBe(merged);
   });
 
   it('are merged with others where that alone would leave too many', () => {
     expect(strategy(stateWith('oooooohhh'))).toMatchObject({ reason: expect.stringContaining('too many') });
+  });
+
+  it('leave room for two beside any merge that may take long', () => {
+    const state = stateWith('ohohohohoh');
+    const files = state.files.map((file) => ({ ...file, bytes: 100 }));
+    expect(ids(strategy({ ...state, files })).join('')).toBe('abcdefghi');
+    const heavy = files.map((file, index) => ({ ...file, bytes: index < 9 ? 1e7 : 1e9 }));
+    const intoBase = strategy({ ...state, files: heavy });
+    expect(intoBase).toMatchObject({ output: 'base' });
+    expect(ids(intoBase)).not.toContain('j');
   });
 
   it('do not go into base for their number', () => {

@@ -68,8 +68,8 @@ export const RUNS: Readonly<Record<FamilyKind, Limit>> = {
 };
 /** Of what was never merged, in bytes. */
 export const BYTES: Limit = { soft: 512 * MIB, hard: 2048 * MIB };
-/** The most commits that are on their way at a time. */
-export const COMMITS_MAX = 4;
+/** The most commits that are on their way when another begins. */
+export const COMMITS_AHEAD_MAX = 4;
 /** The delay of a commit just below the hard limit. */
 const DELAY_MS_MAX = 8;
 /** How often a stopped commit looks again at least, and for how long. Between two looks no more counts than this: the process was stopped itself. */
@@ -195,7 +195,7 @@ export class BackPressure {
       for (const [number, tree] of files) {
         const record = this.#context.family(number);
         const family = record && this.#loadOfFiles(tree, record);
-        if (family !== undefined && (family.load > 0 || family.room < COMMITS_MAX)) found.push(family);
+        if (family !== undefined && (family.load > 0 || family.room <= COMMITS_AHEAD_MAX)) found.push(family);
       }
       loaded = found;
       this.#loadedFamilies.set(files, loaded);

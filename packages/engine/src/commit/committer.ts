@@ -55,7 +55,7 @@ import { newestCommit, type StoreView, stateOfShard } from '../view/store-view.t
 import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { Answers } from './answers.ts';
-import { type BackPressure, COMMITS_MAX } from './back-pressure.ts';
+import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';
 import type { Condition } from './condition.ts';
 import { type EncodedRows, RowEncoder } from './encode-rows.ts';
 import type { HeadRoom } from './head-room.ts';
@@ -246,7 +246,7 @@ export class Committer {
       if (group.some(({ isAlone }) => isAlone)) {
         this.#committing = this.#committing.then(() => this.#commit(group, uploaded, beganMs));
         this.#ahead.push(this.#committing);
-        if (this.#ahead.length >= COMMITS_MAX) await this.#ahead.shift();
+        if (this.#ahead.length >= COMMITS_AHEAD_MAX) await this.#ahead.shift();
       } else {
         // What arrives until then shares the next commit.
         await Promise.all([settled, this.#committing]);

@@ -5,7 +5,8 @@
  *               │ 2 MiB     │ 1 MiB│          each waits until what was granted before is paid for
  *
  * Invariants:
- * - What was granted from any moment on exceeds the rate by at most one piece of work and a tenth of a second.
+ * - What was granted from any moment on exceeds the rate by at most one piece of work and a tenth of a second, and by what was charged
+ *   without waiting.
  */
 import { type Clock, ClorthoError } from '@clortho/base';
 
@@ -33,10 +34,16 @@ export class ByteRate {
 
   /** Waits until `bytes` may be read or written. @throws {ClorthoError} `CLORTHO_ABORTED`. */
   async spend(bytes: number, signal: AbortSignal | undefined): Promise<void> {
-    if (this.#bytesPerMs === Number.POSITIVE_INFINITY) return;
+    const waitMs = this.charge(bytes);
+    if (waitMs > 0) await this.#clock.sleep(waitMs, signal);
+  }
+
+  /** Counts `bytes`, so that others wait for them. Returns in how many milliseconds it would have been their turn. */
+  charge(bytes: number): number {
+    if (this.#bytesPerMs === Number.POSITIVE_INFINITY) return 0;
     const now = this.#clock.monotonic();
     const begin = Math.max(this.#paidAt, now - SAVED_MS);
     this.#paidAt = begin + bytes / this.#bytesPerMs;
-    if (begin > now) await this.#clock.sleep(begin - now, signal);
+    return begin - now;
   }
 }

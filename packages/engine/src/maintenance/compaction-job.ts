@@ -73,6 +73,8 @@ export interface JobResult {
 
 /** How often a lost race is tried again. */
 const RACES_MAX = 100;
+/** A merge of runs in the head and no more than this does not wait for its share of the rate: commits wait for it. */
+const URGENT_BYTES_MAX = 1024 * 1024;
 
 /**
  * Merges the inputs of a plan that was made of `planned` and commits the outputs. Returns `undefined` if another process
@@ -95,10 +97,15 @@ export async function runMerge(
   const kept: FileEntry[] = [];
   let committed: readonly FileEntry[] = [];
   const succession = new Succession(context.tables, manifest.clock, inputsOf(plan));
+  const isUrgent =
+    plan.inputs.some(({ content }) => content !== undefined) &&
+    plan.inputs.reduce((sum, { bytes }) => sum + bytes, 0) <= URGENT_BYTES_MAX;
+  const spend = async (bytes: number, until: AbortSignal): Promise<unknown> =>
+    isUrgent ? rate.charge(bytes) : rate.spend(bytes, until);
   const io: MergeIo = {
     open: (file) => ({
       read: async (offset, length, until) => {
-        await rate.spend(length, until ?? signal);
+        await spend(length, until ?? signal);
         const { bytes, isNear } = await context.tables.readOnce(file, offset, length, until ?? signal);
         bytesRead += bytes.length;
         if (isNear) bytesNear += bytes.length;
@@ -110,7 +117,7 @@ export async function runMerge(
       const { tier, level, run: age, medianExpiry } = file;
       const bounds = { lower: lowerBound(file.lower), upper: file.upper && shortenUpper(file.upper) };
       const place = { family: family.record.number, tier, level, run: age, uniform: file.uniform };
-      await rate.spend(summary.bytes, signal);
+      await spend(summary.bytes, signal);
       const [first] = chunks;
       const whole =
         first !== undefined && chunks.length === 1 ? first : await copyInTurns(chunks, manifest.clock);
