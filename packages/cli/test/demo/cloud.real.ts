@@ -33,7 +33,8 @@ test('200,000 flights on S3 and DynamoDB, which clortho create has prepared', as
     expect(rows).toBeGreaterThanOrEqual(200_000);
     expect(forget.truncation.filesDropped).toBeGreaterThan(0);
     expect(checks.filter(({ ok }) => !ok)).toEqual([]);
-    expect(s3.counters.operations.PutObject).toBeGreaterThan(1000);
+    // About a thousand: how many of them are checkpoints and merges depends on how long requests take.
+    expect(s3.counters.operations.PutObject).toBeGreaterThan(800);
     expect(dynamoDb.counters.operations['TransactWriteItems']).toBeGreaterThan(100);
   } finally {
     await Promise.all([s3.close(), dynamoDb.close()]);

@@ -48,8 +48,8 @@ export const FILE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'src/strategy/pick-delta.js',
-        find: 'stretches(deltaRuns(state))',
-        replace: 'stretches(deltaRuns(state).filter((run) => !run.isBusy))',
+        find: 'deltaRuns(state);\n    const excess',
+        replace: 'deltaRuns(state).filter((run) => !run.isBusy);\n    const excess',
       },
     ],
   },
