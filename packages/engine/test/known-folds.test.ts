@@ -4,7 +4,7 @@ import type { MergeOperator } from '@clortho/compaction';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FamilyOptions, type OpenOptions, open, type Store } from '../src/index.ts';
-import { text } from './support/answers.ts';
+import { rowsOf, text } from './support/answers.ts';
 import { newBackends } from './support/backends.ts';
 
 const quiet: OpenOptions = {
@@ -47,6 +47,34 @@ describe('a key with many operands', () => {
         expect(text(await store.get('k', { atLeast: 'latest' }))).toBe('x'.repeat(time));
       if (time > 8) expect(calls.folds).toBe(2);
     }
+    await close();
+  });
+
+  it.each([false, true])('costs a scan as little: reverse=%s', async (reverse) => {
+    const { writer, calls, close } = await handles();
+    await writer.write(
+      ['j', 'k', 'l'].map((key) => ({ type: 'put', key, value: '' })),
+      { timestamp: 1 },
+    );
+    for (let time = 2; time <= 100; time += 1) {
+      await add(writer, 'x', time);
+      calls.folds = 0;
+      const rows = await rowsOf(writer.scan({ reverse }));
+      expect(rows.sort()).toEqual(['j=', `k=${'x'.repeat(time - 1)}`, 'l=']);
+      if (time > 8) expect(calls.folds).toBe(1);
+    }
+    await close();
+  });
+
+  it('is not remembered by a scan that has skipped what it rests on', async () => {
+    const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
+    const { writer, close } = await handles({ statistics });
+    await writer.put('k', 'a', { timestamp: 1 });
+    await writer.compact();
+    for (let time = 2; time <= 11; time += 1) await add(writer, 'x', time);
+    const prune = { mayMatch: () => false, where: () => false };
+    expect(await rowsOf(writer.scan({ prune }))).toEqual([]);
+    expect(text(await writer.get('k'))).toBe(`a${'x'.repeat(10)}`);
     await close();
   });
 
@@ -104,7 +132,10 @@ describe('a key that another process writes, merges and truncates', () => {
   } as const;
   const step = fc.oneof(
     { weight: 3, arbitrary: fc.record({ merges: fc.integer({ min: 1, max: 9 }) }) },
-    { weight: 3, arbitrary: fc.record({ readBack: fc.nat(3) }) },
+    {
+      weight: 3,
+      arbitrary: fc.record({ readBack: fc.nat(3), by: fc.constantFrom('get', 'scan', 'reverse') }),
+    },
     { weight: 2, arbitrary: fc.constantFrom('put', 'del', 'deleteRange', 'wait', 'truncate', 'compact') },
   );
 
@@ -154,11 +185,17 @@ describe('a key that another process writes, merges and truncates', () => {
             await add(writer, `${count},`, past.next('merge', `${count},`));
         else {
           const [asOf, value] = past.values.at(-1 - next.readBack) ?? [-1];
-          if (asOf >= horizon) expect(text(await reader.get('k', { asOf, atLeast: 'latest' }))).toBe(value);
+          if (asOf < horizon) continue;
+          const at = { asOf, atLeast: 'latest' } as const;
+          if (next.by === 'get') expect(text(await reader.get('k', at))).toBe(value);
+          else {
+            const rows = await rowsOf(reader.scan({ ...at, lt: 'l', reverse: next.by === 'reverse' }));
+            expect(rows).toEqual(value === undefined ? [] : [`k=${value}`]);
+          }
         }
       }
       await close();
     });
-    await fc.assert(property, { numRuns: 30 });
+    await fc.assert(property, { numRuns: 40 });
   });
 });

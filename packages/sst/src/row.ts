@@ -68,6 +68,8 @@ export type Step = typeof END | typeof ROW | typeof BLOCKED;
 export interface RowCursor extends RowPosition {
   /** How many leading bytes the key is known to have in common with the one shown before the last move; 0 if not given. */
   readonly shared?: number;
+  /** About how many bytes of decoded blocks the last move that was given a time has passed over; 0 if not given. */
+  readonly bytesPassed?: number;
   /** Moves to the first row. */
   seekFirst(): Step;
   /** Moves to the last row. */
@@ -76,10 +78,13 @@ export interface RowCursor extends RowPosition {
   seek(key: Uint8Array, timestamp?: number): Step;
   /** Moves to the last row of a key `< key`. */
   seekBefore(key: Uint8Array): Step;
-  /** Moves one row on. */
-  next(): Step;
-  /** Moves one row back. */
-  previous(): Step;
+  /** Moves one row on. With `asOf` it may go further, past versions of the same key that are newer: with `-Infinity`, past all. */
+  next(asOf?: number): Step;
+  /**
+   * Moves one row back. With `asOf` it may go further, past versions of the same key that a read at that time does not need: newer
+   * ones, and those below a put or a delete that is not newer.
+   */
+  previous(asOf?: number): Step;
   /** Loads what the last move was {@link BLOCKED} on and completes that move. May come to `BLOCKED` again. */
   load(signal?: AbortSignal): Promise<Step>;
 }

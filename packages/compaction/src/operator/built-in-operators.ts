@@ -10,6 +10,8 @@ import { ClorthoError, compareBytes, concatBytes } from '@clortho/base';
 import type { MergeOperator } from './merge-operator.ts';
 
 const FLOAT64_BYTES = 8;
+/** Numbers are copied through here: a view of a value's own memory would take ten times as long to make. */
+const float64 = new DataView(new ArrayBuffer(FLOAT64_BYTES));
 
 /** Concatenates: the newer bytes follow the older ones. */
 export const appendOperator: MergeOperator = {
@@ -41,8 +43,9 @@ export const sumOperator: MergeOperator = {
   version: 1,
   check: float64Of,
   merge: (older, newer) => {
+    float64.setFloat64(0, float64Of(older) + float64Of(newer), true);
     const sum = new Uint8Array(FLOAT64_BYTES);
-    new DataView(sum.buffer).setFloat64(0, float64Of(older) + float64Of(newer), true);
+    for (let at = 0; at < FLOAT64_BYTES; at += 1) sum[at] = float64.getUint8(at);
     return sum;
   },
 };
@@ -56,5 +59,6 @@ function float64Of(value: Uint8Array): number {
   if (value.length !== FLOAT64_BYTES) {
     throw new ClorthoError('CLORTHO_INVALID', `sum takes values of 8 bytes: length=${value.length}`);
   }
-  return new DataView(value.buffer, value.byteOffset, FLOAT64_BYTES).getFloat64(0, true);
+  for (let at = 0; at < FLOAT64_BYTES; at += 1) float64.setUint8(at, value[at] as number);
+  return float64.getFloat64(0, true);
 }

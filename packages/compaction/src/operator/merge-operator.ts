@@ -9,7 +9,10 @@
  *   any machine, as often as compaction likes.
  * - An operand on an absent key simply is the value.
  */
-import { ClorthoError, isBytes } from '@clortho/base';
+import { ClorthoError, copyBytes, isBytes } from '@clortho/base';
+
+/** The runtime keeps such arrays in its own heap: to ask one for its `buffer` takes ten times as long as to copy it. */
+const SMALL_BYTES_MAX = 64;
 
 /** A named, versioned, associative function of two values. A new version is a new operator. */
 export interface MergeOperator {
@@ -49,6 +52,7 @@ export function mergeValues(
     const facts = `operator=${operator.name} returned=${merged === null ? 'null' : typeof merged}`;
     throw new ClorthoError('CLORTHO_INVALID', `a merge operator returns bytes: ${facts}`);
   }
-  // Not `slice`: on a Buffer that is a view.
-  return merged.buffer === older.buffer || merged.buffer === newer.buffer ? new Uint8Array(merged) : merged;
+  const mayBeShared =
+    merged.length <= SMALL_BYTES_MAX || merged.buffer === older.buffer || merged.buffer === newer.buffer;
+  return mayBeShared ? copyBytes(merged) : merged;
 }

@@ -15,7 +15,7 @@
  * - `step` is what the cursor's last move (or load) came to.
  * - A result of ROW means that the cursor stands on the first row of another key and the group is complete; END
  *   that the group is complete and nothing follows.
- * - With `asOf`, the group holds what {@link resolveAt} at exactly that time needs, and nothing else.
+ * - With `asOf`, the group holds what {@link resolveAt} at exactly that time needs, and nothing else. The cursor is told to pass over the rest.
  */
 import { BLOCKED, END, MERGE, ROW, type RowCursor, type Step } from '@clortho/sst';
 import type { VersionGroup } from './version-group.ts';
@@ -28,11 +28,16 @@ export function collectGroup(cursor: RowCursor, group: VersionGroup, step: Step,
   let at = step;
   if (at === BLOCKED || (at === END && !group.begun)) return at;
   if (!group.begun) group.begin(cursor);
-  for (; at === ROW; at = cursor.next()) {
-    if (!group.holds(cursor)) return ROW;
+  while (at === ROW && group.holds(cursor)) {
     group.bytesPassed += bytesOf(cursor);
-    if (asOf !== undefined && (cursor.timestamp > asOf || isSettled(group))) continue;
-    group.push(cursor);
+    if (asOf === undefined) {
+      group.push(cursor);
+      at = cursor.next();
+    } else {
+      if (cursor.timestamp <= asOf && !isSettled(group)) group.push(cursor);
+      at = cursor.next(isSettled(group) ? Number.NEGATIVE_INFINITY : asOf);
+      group.bytesPassed += cursor.bytesPassed ?? 0;
+    }
   }
   return at;
 }
@@ -50,15 +55,20 @@ export function collectGroupBackward(
   let at = step;
   if (at === BLOCKED || (at === END && !group.begun)) return at;
   if (!group.begun) group.begin(cursor);
-  for (; at === ROW; at = cursor.previous()) {
-    if (!group.holds(cursor)) break;
+  while (at === ROW && group.holds(cursor)) {
     group.bytesPassed += bytesOf(cursor);
-    if (asOf !== undefined) {
-      if (cursor.timestamp > asOf) continue;
-      // Whatever is below a version that is no operand can neither be seen nor be folded.
-      if (cursor.kind !== MERGE) group.dropVersions();
+    if (asOf === undefined) {
+      group.push(cursor);
+      at = cursor.previous();
+    } else {
+      if (cursor.timestamp <= asOf) {
+        // Whatever is below a version that is no operand can neither be seen nor be folded.
+        if (cursor.kind !== MERGE) group.dropVersions();
+        group.push(cursor);
+      }
+      at = cursor.previous(asOf);
+      group.bytesPassed += cursor.bytesPassed ?? 0;
     }
-    group.push(cursor);
   }
   if (at !== BLOCKED) group.reverse();
   return at;

@@ -63,11 +63,11 @@ describe('mergeValues', () => {
     }
   });
 
-  it('returns bytes that share no memory with the arguments', () => {
-    const older = Uint8Array.of(1, 2, 3);
+  it.each([3, 1000])('returns bytes that share no memory with the arguments: length=%i', (length) => {
+    const older = new Uint8Array(length).fill(2);
     const merged = mergeValues(returning(older.subarray(1)), older, Uint8Array.of(9));
     older.fill(0);
-    expect(merged).toEqual(Uint8Array.of(2, 3));
+    expect(merged).toEqual(new Uint8Array(length - 1).fill(2));
   });
 });
 

@@ -155,3 +155,18 @@ describe('historyOf', () => {
     expect(entries(group([1, PUT, 'a'], [6, DELETE]), 4, 10, rules)).toEqual([]);
   });
 });
+
+describe('a value that grows by operands', () => {
+  it.each([2, 3, 4, 5, 4000])('is not copied once for each of %i', (count) => {
+    const values = Array.from({ length: count }, (_, at) => `${at},`.padEnd(at === 0 ? 2000 : 100));
+    let copied = 0;
+    const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
+      copied += older.length + newer.length;
+      return appendOperator.merge(older, newer);
+    };
+    const versions = group(...values.map((value, at): Version => [at, MERGE, value]));
+    const resolved = resolveAt(versions, count, { operator: { ...appendOperator, merge } });
+    expect(resolved && decodeUtf8(resolved.valueBytes)).toBe(values.join(''));
+    expect(copied).toBeLessThan(30 * values.join('').length);
+  });
+});

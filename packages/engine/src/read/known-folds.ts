@@ -26,6 +26,11 @@ export class KnownFolds {
     this.#rows = new RowCache({ bytesMax: Math.floor(bytesMax) });
   }
 
+  /** Tells whether a fold of a key is known. `hash` is that of the key. */
+  has({ record }: Family, key: Uint8Array, hash: Hash64): boolean {
+    return this.#rows.find(record.number, key, hash.low | 0, hash.high | 0);
+  }
+
   /** Returns a copy of the value that the operand of `timestamp` gave a key, if that is known. `hash` is that of the key. */
   valueAt({ record }: Family, key: Uint8Array, hash: Hash64, timestamp: number): Uint8Array | undefined {
     const rows = this.#rows;

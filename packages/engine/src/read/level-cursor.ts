@@ -40,6 +40,7 @@ const last: Move = (cursor) => cursor.seekLast();
 
 /** See the module. */
 export class LevelCursor extends ShownRow implements BlockCursor {
+  bytesPassed = 0;
   readonly #tables: Tables;
   readonly #files: readonly FileEntry[];
   readonly #mayMatch: MayMatch | undefined;
@@ -99,18 +100,24 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     return this.#enter(index, (cursor) => cursor.seekBefore(key));
   }
 
-  next(): Step {
+  next(asOf?: number): Step {
     this.#forward = true;
-    return this.#cursor === undefined ? END : this.#arrive(this.#cursor.next());
+    if (this.#cursor === undefined) return END;
+    const step = this.#cursor.next(asOf);
+    this.bytesPassed = this.#cursor.bytesPassed;
+    return this.#arrive(step);
   }
 
   moveTo(row: number): Step {
     return this.#arrive((this.#cursor as SstCursor).moveTo(row));
   }
 
-  previous(): Step {
+  previous(asOf?: number): Step {
     this.#forward = false;
-    return this.#cursor === undefined ? END : this.#arrive(this.#cursor.previous());
+    if (this.#cursor === undefined) return END;
+    const step = this.#cursor.previous(asOf);
+    this.bytesPassed = this.#cursor.bytesPassed;
+    return this.#arrive(step);
   }
 
   async load(signal?: AbortSignal): Promise<Step> {

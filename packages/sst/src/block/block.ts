@@ -112,6 +112,11 @@ export class Block implements Keys {
     );
   }
 
+  /** Returns the share that the rows `[from, to)` have in the weight, if all rows are alike. */
+  weightOf(from: number, to: number): number {
+    return from === to ? 0 : Math.trunc((this.weight * (to - from)) / this.rows);
+  }
+
   /** Has the processor fetch the bounds and timestamps of the rows `[from, to)` side by side, for whoever reads them one after the other. */
   prefetch(from: number, to: number): void {
     let sum = 0;

@@ -28,6 +28,7 @@ import { KeyStem } from './key-stem.ts';
 
 /** Merges sorted cursors; see {@link RowCursor} for the moves. The inputs must not be moved by others meanwhile. */
 export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCursor {
+  bytesPassed = 0;
   readonly #cursors: readonly Input[];
   /** Where each input stands. */
   readonly #steps: Step[];
@@ -124,21 +125,23 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     return this.#settle();
   }
 
-  next(): Step {
+  next(asOf?: number): Step {
     invariant(this.#forward, 'a merging cursor moves on only after a forward seek');
     if (this.#waiting) return BLOCKED;
     const input = this.#source;
     if (this.#steps[input] !== ROW) return END;
-    this.#steps[input] = this.#current.next();
+    this.#steps[input] = this.#current.next(asOf);
+    if (asOf !== undefined) this.bytesPassed = this.#current.bytesPassed ?? 0;
     return this.#settle();
   }
 
-  previous(): Step {
+  previous(asOf?: number): Step {
     invariant(!this.#forward, 'a merging cursor moves back only after a backward seek');
     if (this.#waiting) return BLOCKED;
     const input = this.#source;
     if (this.#steps[input] !== ROW) return END;
-    this.#steps[input] = this.#current.previous();
+    this.#steps[input] = this.#current.previous(asOf);
+    if (asOf !== undefined) this.bytesPassed = this.#current.bytesPassed ?? 0;
     return this.#settle();
   }
 

@@ -5,8 +5,8 @@
  *     of a size   | 1  2  3 | 4  5  6 |, past the cache, for merges and for scans of whole files; a merge, which reads all there
  *                 is, asks for the next one as soon as it has one
  *
- * A stretch grows only as its cursor moves on from a block that had to be loaded into one that has to be: seeks, and blocks
- * that are in memory, begin again with one block. So a scan reads at most twice what it needs.
+ * A stretch grows only as its cursor moves on from a block that had to be loaded into one that has to be: seeks, blocks that
+ * are in memory, and leaps beyond the largest stretch begin again with one block. So a scan reads at most twice what it passes.
  *
  * Invariants:
  * - A block of a growing stretch enters the cache when the cursor comes to it, decoded once.
@@ -96,6 +96,12 @@ export class ReadAhead {
       return block;
     }
     return this.#share(await this.#blocks.readStretch(ordinal, first, end, signal), windowBytes, ordinal);
+  }
+
+  /** Hears that the cursor goes from one block to another without those between. */
+  leap(from: number, to: number): void {
+    const bytes = Math.abs(this.#index.offsetAt(to) - this.#index.offsetAt(from));
+    if (bytes > this.#blocks.readAheadBytesMax) this.#windowBytes = 0;
   }
 
   /** Lets go of the stretch. */

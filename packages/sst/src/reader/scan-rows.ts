@@ -24,13 +24,15 @@ export async function* scanRows(sst: Sst, options: SstScanOptions): AsyncGenerat
     while (step === BLOCKED) step = await cursor.load(signal);
     return step === ROW;
   };
+  const move = (): Step =>
+    reverse ? cursor.previous(asOf) : cursor.next(cursor.timestamp > asOf ? asOf : Number.NEGATIVE_INFINITY);
   let left = limit;
   /** A view of its block: the key of a row is the consumer's to change. */
   let key: Uint8Array | undefined;
   /** Backwards the newest version of a key comes last: it waits here for what follows. */
   let newest: Row | undefined;
   let more = left > 0 && (await arrived(reverse ? cursor.seekLast() : cursor.seekFirst()));
-  for (; more && left > 0; more = left > 0 && (await arrived(reverse ? cursor.previous() : cursor.next()))) {
+  for (; more && left > 0; more = left > 0 && (await arrived(move()))) {
     if (cursor.timestamp > asOf) continue;
     const same = key !== undefined && showsKey(cursor, key);
     if (!same) {

@@ -12,6 +12,8 @@
  *
  * A move that passes over many blocks by their statistics stops in between: BLOCKED as well, although nothing is to be loaded.
  *
+ * A move that is given a time passes over versions that are not needed then: by search within a block, by the index beyond it.
+ *
  * A cursor with bounds knows from the index which blocks can hold rows within them: it never loads another.
  *
  * Invariants:
@@ -21,6 +23,7 @@
  */
 import { ClorthoError, EMPTY_BYTES, systemClock } from '@clortho/base';
 import type { Block } from '../block/block.ts';
+import { nextNeeded, previousNeeded } from '../block/versions.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { BlockIndex } from '../block-index/block-index.ts';
 import type { MayMatch } from '../collector/collector.ts';
@@ -56,10 +59,12 @@ export class SstCursor implements BlockCursor {
   blocksSkipped = 0;
   /** How many blocks were entered. */
   blocksRead = 0;
+  bytesPassed = 0;
 
   readonly #index: BlockIndex;
   readonly #blocks: BlockReader;
   readonly #statistics: FileStatistics;
+  readonly #hasOperands: boolean;
   readonly #mayMatch: MayMatch | undefined;
   readonly #ahead: ReadAhead;
   readonly #memory: WorkMemory | undefined;
@@ -98,6 +103,7 @@ export class SstCursor implements BlockCursor {
     index: BlockIndex,
     blocks: BlockReader,
     statistics: FileStatistics,
+    hasOperands: boolean,
     options: SstCursorOptions,
     pool: SstCursor[] | undefined,
     poolMax: number,
@@ -105,6 +111,7 @@ export class SstCursor implements BlockCursor {
     this.#index = index;
     this.#blocks = blocks;
     this.#statistics = statistics;
+    this.#hasOperands = hasOperands;
     const { mayMatch, readAheadBytes = 0, lower, upper, asOf = Number.POSITIVE_INFINITY } = options;
     this.#mayMatch = mayMatch;
     this.#ahead = new ReadAhead(index, blocks, readAheadBytes, options.memory);
@@ -161,12 +168,15 @@ export class SstCursor implements BlockCursor {
     return ordinal >= this.#endBlock ? this.#arrive(this.#endBlock - 1, LAST) : this.#arrive(ordinal, BEFORE);
   }
 
-  next(): Step {
+  next(asOf?: number): Step {
     if (this.#waiting) return this.#arrive(this.#wishOrdinal, this.#wish);
     const block = this.#block;
     if (block !== undefined) {
-      const row = this.#visible(block, this.#row + 1, 1);
+      const needed = asOf === undefined ? this.#row + 1 : this.#passOn(block, asOf);
+      const row = this.#visible(block, needed, 1);
       if (row < this.#rowEnd) return this.#show(block, row);
+      if (asOf !== undefined && needed === block.rows)
+        return this.#leap(Math.max(this.#ordinal + 1, this.#index.find(this.#key(), asOf)), FIRST);
     } else if (this.#picked !== undefined) return this.#showPicked(this.#picked.pop());
     return this.nextBlock();
   }
@@ -181,12 +191,14 @@ export class SstCursor implements BlockCursor {
     return this.#show(this.#block as Block, row);
   }
 
-  previous(): Step {
+  previous(asOf?: number): Step {
     if (this.#waiting) return this.#arrive(this.#wishOrdinal, this.#wish);
     const block = this.#block;
     if (block !== undefined) {
-      const row = this.#visible(block, this.#row - 1, -1);
+      const needed = asOf === undefined ? this.#row - 1 : this.#passBack(block, asOf);
+      const row = this.#visible(block, needed, -1);
       if (row >= this.#rowStart) return this.#show(block, row);
+      if (asOf !== undefined && needed < 0) return this.#leap(this.#blockBefore(asOf), LAST);
     }
     return this.#arrive(Math.max(this.#ordinal - 1, this.#firstBlock - 1), LAST);
   }
@@ -267,6 +279,36 @@ export class SstCursor implements BlockCursor {
     }
     if (this.#waiting) return BLOCKED;
     return this.#block === undefined ? END : ROW;
+  }
+
+  #passOn(block: Block, asOf: number): number {
+    const needed = nextNeeded(block, this.#row, asOf);
+    this.bytesPassed = block.weightOf(this.#row + 1, needed);
+    return needed;
+  }
+
+  #passBack(block: Block, asOf: number): number {
+    const needed = previousNeeded(block, this.#row, asOf);
+    this.bytesPassed = block.weightOf(needed + 1, this.#row);
+    return needed;
+  }
+
+  /** Returns the block to go on with backwards, where this one has no more that a read at `asOf` needs. */
+  #blockBefore(asOf: number): number {
+    if (this.timestamp > asOf) return this.#index.find(this.#key(), Number.POSITIVE_INFINITY);
+    // The index does not tell how far operands reach, and a block that is refused hides nothing.
+    if (this.#hasOperands || this.#mayMatch !== undefined) return this.#ordinal - 1;
+    return Math.min(this.#ordinal - 1, this.#index.find(this.#key(), asOf) + 1);
+  }
+
+  /** Moves into another block, past versions of one key. */
+  #leap(ordinal: number, wish: Wish): Step {
+    if (ordinal >= this.#firstBlock && ordinal < this.#endBlock) this.#ahead.leap(this.#ordinal, ordinal);
+    return this.#arrive(ordinal, wish);
+  }
+
+  #key(): Uint8Array {
+    return this.keyBytes.subarray(this.keyStart, this.keyEnd);
   }
 
   /** Moves to the wish in block `start`, or in the nearest block beyond it that has and may show a row. */

@@ -264,6 +264,7 @@ export class Sst {
       this.#tail.index,
       this.#blocks,
       this.#statistics,
+      this.summary.merges > 0,
       options ?? {},
       options === undefined ? this.#cursors : undefined,
       CURSORS_KEPT,

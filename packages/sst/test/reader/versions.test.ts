@@ -1,0 +1,135 @@
+/** Moves that are given a time: they come to every version that is needed then, and to few others. */
+import { encodeUtf8 } from '@clortho/base';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import {
+  DELETE,
+  encodeSst,
+  MERGE,
+  MergingCursor,
+  NEVER,
+  PUT,
+  ROW,
+  type Row,
+  type RowCursor,
+  type RowKind,
+  Sst,
+} from '../../src/index.ts';
+import { compareRows, rowAt, rowsArbitrary, textOf, timestampArbitrary } from '../support/rows.ts';
+import { sourceOf } from '../support/sources.ts';
+import { settled } from '../support/walk.ts';
+
+function versions(key: string, count: number, kindOf: (timestamp: number) => RowKind = () => PUT): Row[] {
+  return Array.from({ length: count }, (_, age) => {
+    const timestamp = count - age;
+    const kind = kindOf(timestamp);
+    const value = encodeUtf8(kind === DELETE ? '' : `value ${timestamp}`);
+    return { key: encodeUtf8(key), timestamp, endTimestamp: NEVER, kind, value };
+  });
+}
+
+/** Returns what a read at `asOf` needs of sorted rows. */
+function needed(rows: readonly Row[], asOf: number): string[] {
+  const settledKeys = new Set<string>();
+  return rows.flatMap((row) => {
+    const key = row.key.join();
+    if (row.timestamp > asOf || settledKeys.has(key)) return [];
+    if (row.kind !== MERGE) settledKeys.add(key);
+    return [textOf(row)];
+  });
+}
+
+/** Returns the rows that a read at `asOf` comes to, in the order of the file. */
+async function visited(cursor: RowCursor, asOf: number, reverse: boolean): Promise<Row[]> {
+  const rows: Row[] = [];
+  let step = await settled(cursor, reverse ? cursor.seekLast() : cursor.seekFirst());
+  while (step === ROW) {
+    rows.push(rowAt(cursor));
+    const settles = cursor.timestamp <= asOf && cursor.kind !== MERGE;
+    step = await settled(
+      cursor,
+      reverse ? cursor.previous(asOf) : cursor.next(settles ? Number.NEGATIVE_INFINITY : asOf),
+    );
+  }
+  return reverse ? rows.reverse() : rows;
+}
+
+async function opened(rows: readonly Row[], blockBytes: number, readAheadBytesMax = 0) {
+  const { bytes } = encodeSst(rows, { blockBytes, codec: 'none' });
+  const source = sourceOf(bytes);
+  const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax });
+  source.reads.length = 0;
+  return { sst, reads: source.reads, size: bytes.length };
+}
+
+describe.each([false, true])('reverse=%s', (reverse) => {
+  it('no version is missed that is needed, wherever blocks, files and bounds end', async () => {
+    const kinds = fc.oneof(
+      fc.constant([PUT] as const),
+      fc.array(fc.constantFrom<RowKind>(PUT, DELETE, MERGE, MERGE), { minLength: 1, maxLength: 30 }),
+    );
+    const longHistories = fc.tuple(fc.array(fc.nat(60), { maxLength: 6 }), kinds).map(([counts, cycle]) =>
+      // Neighbours that differ only beyond their windows, and only in length.
+      ['a', 'key/0000', 'key/00000', 'key/00001', 'key/1', 'z'].flatMap((key, at) =>
+        versions(key, counts[at] ?? 0, (timestamp) => cycle[timestamp % cycle.length] as RowKind),
+      ),
+    );
+    const scene = fc.record({
+      rows: fc.oneof(rowsArbitrary(), longHistories, longHistories),
+      files: fc.integer({ min: 1, max: 3 }),
+      blockBytes: fc.constantFrom(1, 64, 300, 32_768),
+      readAhead: fc.constantFrom(0, 500),
+      asOf: fc.oneof(timestampArbitrary, fc.constantFrom(NEVER, Number.NEGATIVE_INFINITY)),
+      isBounded: fc.boolean(),
+    });
+    const [lower, upper] = [encodeUtf8('key/0000'), encodeUtf8('key/1')];
+    const property = fc.asyncProperty(scene, async ({ rows, files, asOf, isBounded, ...file }) => {
+      const cursors = [];
+      for (let number = 0; number < files; number += 1) {
+        const own = rows.filter(({ timestamp }) => Math.floor(Math.abs(timestamp) / 7) % files === number);
+        const { sst } = await opened(own, file.blockBytes, file.readAhead);
+        cursors.push(sst.cursor(isBounded ? { lower, upper } : {}));
+      }
+      const shown = await visited(new MergingCursor(cursors), asOf, reverse);
+      const within = rows.filter(
+        ({ key }) => !isBounded || (Buffer.compare(key, lower) >= 0 && Buffer.compare(key, upper) < 0),
+      );
+      expect(shown.every((row, at) => at === 0 || compareRows(shown[at - 1] as Row, row) < 0)).toBe(true);
+      expect(needed(shown, asOf)).toEqual(needed(within, asOf));
+    });
+    await fc.assert(property, { numRuns: 400 });
+  });
+
+  const deep = ['a', 'b', 'c', 'd'].flatMap((key) => versions(key, 20_000));
+
+  it.each([NEVER, 10_000, 1])('of many versions few are shown or read: asOf=%i', async (asOf) => {
+    const { sst, reads, size } = await opened(deep, 1024, 16_384);
+    expect((await visited(sst.cursor(), asOf, reverse)).length).toBeLessThanOrEqual(4 * 10);
+    expect(reads.reduce((sum, { length }) => sum + length, 0)).toBeLessThan(size / 40);
+  });
+
+  it('a scan of the file reads as little', async () => {
+    const { sst, reads, size } = await opened(deep, 1024);
+    const timestamps = [];
+    for await (const row of sst.scan({ reverse, asOf: 7000, readAheadBytes: 1024 }))
+      timestamps.push(row.timestamp);
+    expect(timestamps).toEqual([7000, 7000, 7000, 7000]);
+    expect(reads.reduce((sum, { length }) => sum + length, 0)).toBeLessThan(size / 40);
+  });
+
+  it('short leaps go on reading ahead', async () => {
+    const rows = Array.from({ length: 200 }, (_, at) => versions(`key/${1000 + at}`, 300)).flat();
+    const { sst, reads, size } = await opened(rows, 1024, 65_536);
+    await visited(sst.cursor(), NEVER, reverse);
+    expect(reads.length).toBeLessThan(size / 65_536 + 10);
+  });
+
+  it('what is passed over in a block is told', async () => {
+    const { sst } = await opened(versions('a', 1000), 1_000_000);
+    const cursor = new MergingCursor([sst.cursor()]);
+    await settled(cursor, reverse ? cursor.seekLast() : cursor.seekFirst());
+    expect(reverse ? cursor.previous(500) : cursor.next(500)).toBe(ROW);
+    expect(cursor.timestamp).toBe(500);
+    expect(cursor.bytesPassed / (cursor.current.block?.weight ?? 0)).toBeCloseTo(0.5, 1);
+  });
+});
