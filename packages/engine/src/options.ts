@@ -139,6 +139,10 @@ export type StoreEvent =
   | { readonly type: 'compactionFailing' | 'compactionRecovered'; readonly place: FailingPlace }
   /** The cache on disk cannot be read or written, or can again, or held what was not usable: see {@link DiskCacheEvent}. */
   | { readonly type: 'diskCache'; readonly kind: DiskCacheEvent['kind']; readonly cause?: unknown }
+  /** For five seconds, or `refreshMs` if that is more, no refresh has succeeded: reads may miss the commits of others. Without a `cause` none was answered. */
+  | { readonly type: 'refreshFailing'; readonly cause: unknown }
+  /** One has succeeded again. */
+  | { readonly type: 'refreshRecovered' }
   /** An object that the store references is gone, or shorter than it was. Reads that need it fail. */
   | { readonly type: 'objectLost'; readonly object: string; readonly cause: unknown };
 

@@ -68,6 +68,8 @@ export interface StoreStats {
   readonly name: string;
   readonly id: string;
   readonly time: TimeMode;
+  /** How long ago the heads were last read: what others have committed since, reads without `atLeast` may miss. */
+  readonly viewAgeMs: number;
   /** What the store remembers of its families: its own records, not to be changed. */
   readonly families: readonly FamilyRecord[];
   readonly shards: readonly ShardStats[];

@@ -183,7 +183,7 @@ export class Store {
       queueBytes: options.queueBytes ?? 64 * MIB,
       pressure: this.#pressure,
     });
-    this.#refresher = new Refresher(this.#clock, keeper, options.refreshMs);
+    this.#refresher = new Refresher(this.#clock, keeper, options);
     this.#held = new HeldReader(manifest.registers, this.#clock);
     this.#session = this.#newSession();
     this.#readerContext = {
@@ -461,7 +461,7 @@ export class Store {
   }
 
   /**
-   * Runs one pass of garbage collection. An object goes at the second pass after it lost its last reference. A pass that is aborted may have
+   * Runs one pass of garbage collection. An object that nothing references goes if it was made before the last pass of this handle, or an hour before its first. A pass that is aborted may have
    * deleted some garbage.
    */
   async gc(options: CallOptions = {}): Promise<GcResult> {
@@ -498,6 +498,7 @@ export class Store {
       name: this.name,
       id: record.id,
       time: record.time,
+      viewAgeMs: this.#clock.monotonic() - keeper.readAtMs,
       ...treeStats(keeper.view, catalog.families, pins, { put, committed }),
       blockCache: this.#tables.blockStats,
       rowCache: this.#known.stats,

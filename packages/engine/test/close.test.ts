@@ -234,6 +234,28 @@ describe('close', () => {
     await compacting;
   });
 
+  it('ends reads that wait for backends of the caller', async () => {
+    const gate = newGate();
+    const backends = newBackends();
+    let isHung = false;
+    const hook = (): unknown => isHung && gate.wait();
+    const store = await open('memory:', {
+      ...quiet,
+      cacheBytes: 0,
+      tableBytes: 0,
+      objects: hookedObjects(backends.objects, hook),
+      registers: hookedRegisters(backends.registers, hook),
+    });
+    await store.put('k', 'v');
+    isHung = true;
+    const reads = [() => store.get('k'), () => store.scan(), () => store.get('k', { atLeast: 'latest' })];
+    const codes = Promise.all(reads.map(codeOf));
+    await gate.reached;
+    await store.close();
+    expect(await codes).toEqual(reads.map(() => 'CLORTHO_CLOSED'));
+    gate.open();
+  });
+
   it('happens at the end of an `await using` block', async () => {
     const backends = newBackends();
     const store = await open('memory:', { ...quiet, ...backends });

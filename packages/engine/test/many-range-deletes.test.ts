@@ -1,7 +1,12 @@
-/** More range deletes in one file than a call takes arguments. */
-import { expect, it } from 'vitest';
+/** Files with many range deletes, up to more than a call takes arguments. */
+import { encodeUtf8 } from '@clortho/base';
+import { RangeDeleteIndex } from '@clortho/compaction';
+import { type ModelOperation, referenceModel } from '@clortho/testkit';
+import fc from 'fast-check';
+import { expect, it, vi } from 'vitest';
 import { type Operation, open } from '../src/index.ts';
-import { text } from './support/answers.ts';
+import { rowsOf, text, versionsOf } from './support/answers.ts';
+import { newBackends } from './support/backends.ts';
 
 const COUNT = 130_000;
 
@@ -37,4 +42,81 @@ it('reads and merges go on beside a hundred thousand range deletes', async () =>
     await store.compact();
   }
   await store.close();
+});
+
+const keyOf = (number: number): Uint8Array => encodeUtf8(`k${String(number).padStart(4, '0')}`);
+const ranges = (from: number, count: number, every: number, width: number): ModelOperation[] =>
+  Array.from({ length: count }, (_, at) => {
+    const start = from + at * every;
+    return { type: 'deleteRange', start: keyOf(start), end: keyOf(start + width) };
+  });
+
+it('those of a large file are put into an index once, however many commits and reads follow', async () => {
+  const options = { ...newBackends(), compaction: 'manual', tuning: { threads: 0 } } as const;
+  const writer = await open('memory:', options);
+  await writer.write([...ranges(0, 1000, 2, 1), { type: 'put', key: 'z', value: 'there' }]);
+  const reader = await open('memory:', options);
+  const of = vi.spyOn(RangeDeleteIndex, 'of');
+  for (let commit = 0; commit < 5; commit += 1) {
+    const { token: atLeast } = await writer.write(ranges(5000 + commit, 1, 1, 1));
+    const reads = [0, 1, 2].flatMap(() => [
+      reader.get('z', { atLeast }),
+      rowsOf(reader.scan({ atLeast })),
+      versionsOf(reader.history('z', { atLeast })),
+    ]);
+    await Promise.all(reads);
+  }
+  const indexed = of.mock.calls.reduce((sum, [given]) => sum + [...given].length, 0);
+  of.mockRestore();
+  expect(indexed).toBeGreaterThanOrEqual(1000);
+  expect(indexed).toBeLessThan(1030);
+  await Promise.all([writer.close(), reader.close()]);
+});
+
+it('those of several files, large and small, delete what they do in the model', async () => {
+  const KEYS = 300;
+  const commit = fc.record({
+    type: fc.constantFrom('put', 'merge'),
+    writtenEvery: fc.constantFrom(1, 3, 50),
+    from: fc.nat(KEYS),
+    count: fc.constantFrom(0, 1, 3, 70),
+    every: fc.integer({ min: 2, max: 5 }),
+    width: fc.constantFrom(1, 1, 1, 40),
+    isLast: fc.boolean(),
+  });
+  const commits = fc.array(commit, { minLength: 3, maxLength: 7 });
+  const property = fc.asyncProperty(commits, fc.constantFrom(0, 1e6), async (all, tableBytes) => {
+    const store = await open('memory:', {
+      compaction: 'manual',
+      time: 'external',
+      tableBytes,
+      tuning: { threads: 0, blockBytes: 200 },
+      families: { default: { merge: 'append' } },
+    });
+    const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => Buffer.concat([older, newer]);
+    const model = referenceModel({ families: { default: { merge } } });
+    for (const [at, { type, writtenEvery, from, count, every, width, isLast }] of all.entries()) {
+      const rows = Array.from({ length: KEYS / writtenEvery }, (_, number): ModelOperation => {
+        return { type, key: keyOf(number * writtenEvery), value: encodeUtf8(`${at}`) };
+      });
+      const deletes = ranges(from, count, every, width);
+      const operations = isLast ? [...rows, ...deletes] : [...deletes, ...rows];
+      await store.write(operations, { timestamp: at + 1 });
+      model.apply(at + 1, operations);
+    }
+    for (let asOf = 1; asOf <= all.length; asOf += 1) {
+      for (const reverse of [false, true]) {
+        const rows = model.scan('default', { reverse }, asOf);
+        const expected = rows.map(({ key, value }) => `${text(key)}=${text(value)}`);
+        expect(await rowsOf(store.scan({ asOf, reverse }))).toEqual(expected);
+      }
+    }
+    for (const key of all.map(({ from }) => keyOf(from))) {
+      const versions = model.history('default', key);
+      const expected = versions.map(({ timestamp, value }) => `${timestamp}:${text(value) ?? 'del'}`);
+      expect(await versionsOf(store.history(key))).toEqual(expected);
+    }
+    await store.close();
+  });
+  await fc.assert(property, { numRuns: 60 });
 });

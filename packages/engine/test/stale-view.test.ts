@@ -1,7 +1,8 @@
 /** Calls on a handle that has not looked at the store for long: they lose their race, look again, and succeed. */
+import { ClorthoError } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { type OpenOptions, open, type Store } from '../src/index.ts';
+import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { type Backends, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
@@ -73,6 +74,40 @@ describe('heads of many shards', () => {
 });
 
 describe('refreshes', () => {
+  it.each(['fail', 'hang'])('that %s for five seconds are told once, and so is their end', async (fault) => {
+    const [backends, clock, gate] = [newBackends(), virtualClock(), newGate()];
+    const cause = fault === 'fail' ? new ClorthoError('CLORTHO_UNAVAILABLE', 'out of reach') : undefined;
+    let isFaulty = false;
+    const registers = hookedRegisters(backends.registers, () => {
+      if (isFaulty && cause !== undefined) throw cause;
+      return isFaulty && gate.wait();
+    });
+    const events: StoreEvent[] = [];
+    const onEvent = (event: StoreEvent): number => events.push(event);
+    const store = await open('memory:', {
+      ...quiet,
+      ...backends,
+      registers,
+      clock,
+      refreshMs: 1000,
+      onEvent,
+    });
+    const after = async (seconds: number): Promise<StoreEvent[]> => {
+      for (let second = 0; second < seconds; second += 1) await clock.advance(1000);
+      return events.splice(0);
+    };
+    expect(await after(10)).toEqual([]);
+    isFaulty = true;
+    expect(await after(4)).toEqual([]);
+    expect(await after(16)).toEqual([{ type: 'refreshFailing', cause }]);
+    expect((await store.stats()).viewAgeMs).toBe(20_000);
+    isFaulty = false;
+    gate.open();
+    expect(await after(10)).toEqual([{ type: 'refreshRecovered' }]);
+    expect((await store.stats()).viewAgeMs).toBe(0);
+    await store.close();
+  });
+
   it('are one at a time, whichever turn they begin in', async () => {
     for (let turns = 0; turns < 16; turns += 1) {
       const backends = newBackends();

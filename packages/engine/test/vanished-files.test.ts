@@ -217,6 +217,26 @@ describe('a scan whose files vanish', () => {
     await Promise.all([writer.close(), reader.close()]);
   });
 
+  it('begins anew where its time is truncated before its first row; that of a transaction does not', async () => {
+    const { clock, backends, writer } = await newWriter();
+    const [reader, other] = [
+      await open('memory:', { ...options, ...backends, clock }),
+      await open('memory:', { ...options, ...backends, clock }),
+    ];
+    const { timestamp } = await writer.write([
+      { type: 'deleteRange', start: keyOf(0), end: keyOf(KEYS) },
+      { type: 'put', key: keyOf(1), value: 'new' },
+    ]);
+    await writer.truncateHistory(timestamp);
+    await writer.compact();
+    await collect(writer, clock);
+    expect(await rowsOf(reader.scan())).toEqual([`${keyOf(1)}=new`]);
+    const seen: string[] = [];
+    await other.transact(async (transaction) => seen.push(await codeOf(() => transaction.scan())));
+    expect(seen[0]).toBe('CLORTHO_CONFLICT');
+    await Promise.all([writer.close(), reader.close(), other.close()]);
+  });
+
   it('needs no history of shards that nobody wrote to', async () => {
     const { clock, backends, writer } = await newWriter();
     // Two runs: merging them changes files, and no row.

@@ -9,7 +9,7 @@ import type { Figure } from '../report/figure.ts';
 import { runBench } from '../report/run-bench.ts';
 import { keyOf } from '../workload/rows.ts';
 import { median } from '../workload/statistics.ts';
-import { type Scene, Stores, scanExactly } from './stores.ts';
+import { HOT_KEYS, type Scene, Stores, scanExactly } from './stores.ts';
 
 const LIMIT = 50;
 const ROUND_MS = 100;
@@ -31,6 +31,8 @@ await runBench({
     const short = await shortScans(random, rows, rounds);
     progress.begin('behind keys without a row');
     const behind = await firstRows(random, rows, rounds);
+    progress.begin('keys with many versions');
+    const hot = await hotKeys(random, rows, rounds);
     progress.begin('requests');
     const requests = await coldScans(random, rows);
     return {
@@ -41,6 +43,10 @@ await runBench({
       sections: [
         { title: `Scans of ${LIMIT} rows, one by one, from anywhere`, figures: short },
         { title: 'The first row behind keys that have none', figures: behind },
+        {
+          title: `${HOT_KEYS} keys, each with ${Math.ceil(rows / HOT_KEYS).toLocaleString('en-US')} versions in delta`,
+          figures: hot,
+        },
         { title: 'A scan of all rows, of which none is in memory', figures: requests },
       ],
     };
@@ -92,6 +98,36 @@ async function firstRows(random: Random, rows: number, rounds: number): Promise<
         bar: { most: GROWTH_MOST },
       },
     );
+  }
+  return figures;
+}
+
+async function hotKeys(random: Random, rows: number, rounds: number): Promise<Figure[]> {
+  const figures: Figure[] = [];
+  for (const [name, type] of [
+    ['puts', 'put'],
+    ['operands, folded before', 'merge'],
+  ] as const) {
+    const scenes = [
+      await new Stores(random, rows).hot(type),
+      await new Stores(random, Math.ceil(rows / FEWER)).hot(type),
+    ];
+    for (const reverse of [false, true]) {
+      const calls = scenes.map(
+        (scene) => () => scanExactly(scene, { lt: keyOf(HOT_KEYS), reverse }, HOT_KEYS),
+      );
+      const [many, few] = (await microsOf(calls, rounds)) as [number, number];
+      figures.push(
+        { name: reverse ? '… backwards' : name, value: many, unit: 'µs' },
+        {
+          name: '… times that with a tenth of them',
+          value: many / few,
+          unit: '×',
+          bar: { most: GROWTH_MOST },
+        },
+      );
+    }
+    for (const { store } of scenes) await store.close();
   }
   return figures;
 }

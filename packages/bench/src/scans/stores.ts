@@ -9,6 +9,8 @@ const RUNS = 5;
 const RUN_FRACTION = 1 / 60;
 const VERSIONS = 10;
 const HOUR_MS = 3_600_000;
+/** So many keys are written by every commit. */
+export const HOT_KEYS = 100;
 
 /** A store, and the time at which it is read. */
 export interface Scene {
@@ -56,6 +58,22 @@ export class Stores {
     while (times.length < VERSIONS) times.push(await this.#writeAll(store));
     await store.compact();
     return { store, asOf: times[VERSIONS / 2 - 1] as number };
+  }
+
+  /** The first keys were written by every commit, until there were as many versions as rows; all of those are in delta. */
+  async hot(type: 'put' | 'merge'): Promise<Scene> {
+    const url = `memory:hot-${type}-${this.#rows}`;
+    const tuning = { baseBytes: 2 ** 40 };
+    const writer = await open(url, { tuning, families: { default: { merge: 'max' } } });
+    await this.#writeAll(writer);
+    await writer.compact();
+    for (let commit = 0; commit < this.#rows / HOT_KEYS; commit += 1) {
+      const value = keyOf(commit).subarray(-4);
+      const hot = Array.from({ length: HOT_KEYS }, (_, row): Operation => ({ type, key: keyOf(row), value }));
+      await writer.write([...hot, this.#put(this.#rows - 1)]);
+    }
+    await writer.close();
+    return { store: await open(url, { readOnly: true }) };
   }
 
   /** All are deleted by one range delete, and one more lies behind them. */

@@ -28,6 +28,12 @@ export const NO_RANGE_DELETE: number = Number.NEGATIVE_INFINITY;
 /** So many fragments are gone through at once, in a millisecond or so. */
 const COVER_FRAGMENTS_MAX = 4096;
 
+/** What versions are judged by. Only an index promises that a fragment is still good after another key was located. */
+export type RangeDeletes = Pick<
+  RangeDeleteIndex,
+  'locate' | 'newestAt' | 'oldestAfter' | 'boundAbove' | 'coverFrom'
+>;
+
 /** An immutable set of range deletes. Look-ups in ascending key order are the fastest. */
 export class RangeDeleteIndex {
   readonly #bounds: readonly Uint8Array[];

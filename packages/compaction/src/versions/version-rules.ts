@@ -2,13 +2,13 @@
 import { NEVER, PUT } from '@clortho/sst';
 import { filteredAt, type RowFilter } from '../filter/row-filter.ts';
 import type { MergeOperator } from '../operator/merge-operator.ts';
-import type { RangeDeleteIndex } from './range-delete-index.ts';
+import type { RangeDeletes } from './range-delete-index.ts';
 import type { VersionGroup } from './version-group.ts';
 
 /** The rules by which versions of a key become values. */
 export interface VersionRules {
   /** Range deletes of every source the versions come from, clipped to what the source may show. */
-  readonly rangeDeletes?: RangeDeleteIndex | undefined;
+  readonly rangeDeletes?: RangeDeletes | undefined;
   /** A version is invisible from `timestamp + ttlMicros` on. Absent: it lives for ever. */
   readonly ttlMicros?: number | undefined;
   /** Folds merge operands; needed as soon as a row of kind MERGE is met. */

@@ -15,7 +15,7 @@ import {
   loadOperator,
   type MergeOperator,
   type OperatorReference,
-  type RangeDeleteIndex,
+  type RangeDeletes,
   type RowFilter,
   type VersionRules,
 } from '@clortho/compaction';
@@ -46,7 +46,7 @@ export interface Family {
   readonly collectors: readonly CollectorDefinition[];
   readonly collectorReferences: readonly CollectorReference[];
   /** Returns the rules by which versions of this family become values. */
-  rulesWith(rangeDeletes: RangeDeleteIndex | undefined): VersionRules;
+  rulesWith(rangeDeletes: RangeDeletes | undefined): VersionRules;
 }
 
 /** The functions of a family, loaded. */

@@ -27,6 +27,7 @@ import type { OpenOptions } from '../options.ts';
 import { Store, type StoreParts } from '../store.ts';
 import { ViewKeeper } from '../view/view-keeper.ts';
 import { type Backends, openBackends } from './backends.ts';
+import { borrowed } from './borrowed.ts';
 import { checkOptions } from './check-options.ts';
 import { checkNewStore, createStore, splitKeys } from './create-store.ts';
 import { openCacheOf } from './open-disk-cache.ts';
@@ -74,11 +75,12 @@ async function openAt(location: StoreLocation, options: OpenOptions, mayCreate: 
   const backends = await openBackends(location, options, clock, random, mayCreate);
   const before = { objects: { ...backends.objects.counters }, registers: { ...backends.registers.counters } };
   const metrics = new Metrics(backends.objects.name, clock);
-  const observed: Backends = {
+  const timed: Backends = {
     objects: observedObjects(backends.objects, metrics),
     registers: observedRegisters(backends.registers, metrics),
     close: () => backends.close(),
   };
+  const observed = (options.objects ?? options.registers) === undefined ? timed : borrowed(timed);
   try {
     const reached = reachObjects(observed, options.signal);
     // Waited for below, on every path; until then it must not count as unhandled.

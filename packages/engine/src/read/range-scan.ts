@@ -5,7 +5,8 @@
  *     shard 2                   |[chunk]..     is loaded while the consumer works on the one before
  *
  * Invariants:
- * - One cut across shards; after a restart on a newer view, the rest of the range at the same times.
+ * - One cut across shards; after a restart on a newer view, the rest of the range at the same times. Where those are truncated, a scan of the newest
+ *   state that has returned nothing yet takes the newer view for its own.
  * - The event loop is shared: chunks, and scans one after the other, go on without waiting as long as {@link Turns} allow.
  * - At most one chunk is gathered, and one load under way, at a time.
  */
@@ -73,6 +74,8 @@ export interface ScanStart {
   readonly view: StoreView;
   /** The time of the read; `undefined` for the newest state of each shard. */
   readonly timestamp: number | undefined;
+  /** Nothing but that view will do, as in a transaction. */
+  readonly isFixed?: boolean;
 }
 
 /** How to scan. */
@@ -101,8 +104,11 @@ export class RangeScan {
   readonly #family: Family;
   readonly #options: RangeScanOptions;
   /** The view that the scan began on, and {@link ScanStart.timestamp}. */
-  readonly #first: StoreView;
+  #first: StoreView;
   readonly #timestamp: number | undefined;
+  readonly #range: KeyInterval;
+  /** How often it may yet begin anew on a later view. */
+  #beginningsLeft: number;
   /** See {@link nowOf}. */
   readonly #now: number;
   readonly #report = new ReadCounts();
@@ -137,6 +143,8 @@ export class RangeScan {
     this.#options = options;
     this.#first = view;
     this.#timestamp = timestamp;
+    this.#range = range;
+    this.#beginningsLeft = timestamp === undefined && start.isFixed !== true ? RESTARTS_MAX : 0;
     this.#now = nowOf(family, time, clock);
     // Fails before the first row; a shard that is not read may have lost more of its history.
     if (timestamp !== undefined)
@@ -213,8 +221,12 @@ export class RangeScan {
 
   /** Goes back to behind the last row that was returned, on a view that has all files; throws `error` if that is not worth it. */
   async #startOver(error: unknown): Promise<void> {
-    if (!isWorthAnother(error, this.#restarts)) throw error;
-    this.#restarts += 1;
+    if (this.#beginningsLeft > 0 && isClorthoError(error, 'CLORTHO_HISTORY_TRUNCATED')) {
+      this.#beginningsLeft -= 1;
+      this.#first = this.#view;
+      this.#rest = this.#range;
+    } else if (isWorthAnother(error, this.#restarts)) this.#restarts += 1;
+    else throw error;
     this.#loading = undefined;
     this.#rows.clear();
     this.#leaveShard();
@@ -285,6 +297,7 @@ export class RangeScan {
         : keyInterval(keySuccessor(last), end);
     this.#rowsMax = Math.min(GROWTH * this.#rowsMax, CHUNK_ROWS);
     this.#restarts = 0;
+    this.#beginningsLeft = 0;
   }
 
   /** Notes where a load has led: past keys that have no row to show, which a scan that starts over need not go through again. */

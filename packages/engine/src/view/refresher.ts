@@ -7,9 +7,11 @@
  *
  * Invariants:
  * - Reads wait for the refresh after a stop, and not for long; never because a backend has been out of reach for a while.
+ * - Of a view that grows old all the same, the application is told once, and once more when that is over.
  */
 import { type Clock, isClorthoError } from '@clortho/base';
 import { finishesWithin } from '../finishes-within.ts';
+import type { OpenOptions } from '../options.ts';
 import type { ViewKeeper } from './view-keeper.ts';
 
 const REFRESH_MS = 1000;
@@ -17,32 +19,43 @@ const REFRESH_MS = 1000;
 const LATE_MS_MIN = 1000;
 /** How long reads wait for one. */
 const WAIT_MS_MAX = 2000;
+/** For how long refreshes fail before that is told. */
+const FAILING_MS_MIN = 5000;
 
 /** See the module. */
 export class Refresher {
   readonly #clock: Clock;
   readonly #keeper: ViewKeeper;
   readonly #everyMs: number;
+  readonly #onEvent: OpenOptions['onEvent'];
   /** When the next look is overdue: by the clock that never goes back, and by that which goes on while a machine sleeps. */
   #overdueMs: number = Number.POSITIVE_INFINITY;
   #overdueMicros: number = Number.POSITIVE_INFINITY;
   #isRefreshing = false;
   #catchingUp: Promise<void> | undefined;
+  /** The time between refreshes since the last that succeeded, added up: that of a stop does not count. */
+  #failingMs = 0;
+  #isFailing = false;
+  #cause: unknown;
 
   /** Creates one that does nothing yet. */
-  constructor(clock: Clock, keeper: ViewKeeper, everyMs: number = REFRESH_MS) {
+  constructor(clock: Clock, keeper: ViewKeeper, options: Pick<OpenOptions, 'refreshMs' | 'onEvent'>) {
     this.#clock = clock;
     this.#keeper = keeper;
-    this.#everyMs = everyMs;
+    this.#everyMs = options.refreshMs ?? REFRESH_MS;
+    this.#onEvent = options.onEvent;
   }
 
   /** Refreshes until `signal` aborts, and rejects then. */
   async run(signal: AbortSignal): Promise<void> {
+    let readAtMs: number | undefined;
     for (;;) {
       this.#expectNext();
       // However long a refresh takes: only a process that was stopped is late.
       await this.#clock.sleep(this.#everyMs, signal, { background: true });
-      if (this.overdue() === undefined && !this.#isRefreshing) this.#refresh().catch(ignoreExpected);
+      this.#note(this.#keeper.readAtMs !== readAtMs);
+      readAtMs = this.#keeper.readAtMs;
+      if (this.overdue() === undefined && !this.#isRefreshing) this.#refresh().catch(this.#keepCause);
     }
   }
 
@@ -62,7 +75,19 @@ export class Refresher {
     this.#overdueMicros = this.#clock.now() + 1000 * lateMs;
   }
 
-  /** What is out of reach or damaged is reported by the calls that need it; the next refresh tries again. */
+  /** Hears whether the heads were read since the last time. */
+  #note(wereRead: boolean): void {
+    this.#failingMs = wereRead ? 0 : this.#failingMs + this.#everyMs;
+    if (wereRead) this.#cause = undefined;
+    const isFailing = this.#failingMs >= FAILING_MS_MIN;
+    if (isFailing === this.#isFailing) return;
+    this.#isFailing = isFailing;
+    this.#onEvent?.(
+      isFailing ? { type: 'refreshFailing', cause: this.#cause } : { type: 'refreshRecovered' },
+    );
+  }
+
+  /** The next refresh tries again. */
   async #refresh(): Promise<void> {
     this.#isRefreshing = true;
     try {
@@ -74,13 +99,14 @@ export class Refresher {
 
   async #catchUp(): Promise<void> {
     try {
-      await finishesWithin(this.#clock, WAIT_MS_MAX, this.#keeper.refresh()).catch(ignoreExpected);
+      await finishesWithin(this.#clock, WAIT_MS_MAX, this.#keeper.refresh()).catch(this.#keepCause);
     } finally {
       this.#catchingUp = undefined;
     }
   }
-}
 
-function ignoreExpected(error: unknown): void {
-  if (!isClorthoError(error)) throw error;
+  readonly #keepCause = (error: unknown): void => {
+    if (!isClorthoError(error)) throw error;
+    this.#cause = error;
+  };
 }

@@ -49,6 +49,7 @@ export class ViewKeeper {
   /** By shard. */
   readonly #turns = new Map<number, Limiter>();
   #view: StoreView;
+  #readAtMs: number;
   #wentBack: WentBack | undefined;
   #running: Promise<StoreView> | undefined;
   #waiting: Promise<StoreView> | undefined;
@@ -67,6 +68,12 @@ export class ViewKeeper {
     this.#context = context;
     this.#store = store;
     this.#view = view;
+    this.#readAtMs = context.clock.monotonic();
+  }
+
+  /** When all heads were last read, by the monotonic clock. */
+  get readAtMs(): number {
+    return this.#readAtMs;
   }
 
   /** The newest known view. */
@@ -161,10 +168,12 @@ export class ViewKeeper {
 
   async #read(): Promise<StoreView> {
     if (this.#wentBack !== undefined) throw this.#wentBack;
+    const beganMs = this.#context.clock.monotonic();
     const newest = await readNewest(this.#context, this.#store, this.#view).catch((error: unknown) => {
       if (error instanceof WentBack) this.#wentBack = error;
       throw error;
     });
+    this.#readAtMs = beganMs;
     // Only refreshes move the map, and one at a time: this map is the newer one.
     this.#replace(joinStates(newest, this.#view.shards));
     return this.#view;
