@@ -237,6 +237,26 @@ describe('a scan whose files vanish', () => {
     await Promise.all([writer.close(), reader.close(), other.close()]);
   });
 
+  it('begins anew at its first key, also if it has passed some that had no row', async () => {
+    const { clock, backends, writer } = await newWriter(2 ** 20);
+    await writer.write(
+      Array.from({ length: KEYS - 1 }, (_, number) => ({ type: 'del', key: keyOf(number) })),
+    );
+    let gets = 0;
+    const objects = hookedObjects(backends.objects, async (call) => {
+      gets += call === 'get' ? 1 : 0;
+      if (gets !== 7) return;
+      const { timestamp } = await writer.put(keyOf(0), 'new');
+      await writer.truncateHistory(timestamp);
+      await writer.compact();
+      await collect(writer, clock);
+    });
+    const reader = await open('memory:', { ...options, ...backends, objects, clock });
+    gets = 0;
+    expect(await rowsOf(reader.scan({ limit: 1 }))).toEqual([`${keyOf(0)}=new`]);
+    await Promise.all([writer.close(), reader.close()]);
+  });
+
   it('needs no history of shards that nobody wrote to', async () => {
     const { clock, backends, writer } = await newWriter();
     // Two runs: merging them changes files, and no row.

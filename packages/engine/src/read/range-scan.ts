@@ -74,8 +74,6 @@ export interface ScanStart {
   readonly view: StoreView;
   /** The time of the read; `undefined` for the newest state of each shard. */
   readonly timestamp: number | undefined;
-  /** Nothing but that view will do, as in a transaction. */
-  readonly isFixed?: boolean;
 }
 
 /** How to scan. */
@@ -144,7 +142,7 @@ export class RangeScan {
     this.#first = view;
     this.#timestamp = timestamp;
     this.#range = range;
-    this.#beginningsLeft = timestamp === undefined && start.isFixed !== true ? RESTARTS_MAX : 0;
+    this.#beginningsLeft = timestamp === undefined ? RESTARTS_MAX : 0;
     this.#now = nowOf(family, time, clock);
     // Fails before the first row; a shard that is not read may have lost more of its history.
     if (timestamp !== undefined)

@@ -225,7 +225,7 @@ export class Reader {
     options: Pick<ScanOptions, 'reverse' | 'signal'>,
   ): Scan {
     const begin = () =>
-      new RangeScan(this.#context, family, { view, timestamp: undefined, isFixed: true }, interval, options);
+      new RangeScan(this.#context, family, { view, timestamp: undefined }, interval, options);
     return new Scan(begin, options, throwIfAborted);
   }
 

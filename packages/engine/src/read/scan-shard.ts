@@ -132,7 +132,6 @@ export class ShardScan {
       leg.step = collect(leg.cursor, group, leg.step, asOf);
       if (leg.step === BLOCKED) return BLOCKED;
       const resolved = this.#lookedUp ?? this.#resolve(group, rules);
-      this.#lookedUp = undefined;
       if (resolved === undefined) {
         hidden += 1;
         this.#pass(group, rules, this.#shownBytes + into.bytes);

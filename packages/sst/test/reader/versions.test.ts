@@ -7,6 +7,7 @@ import {
   encodeSst,
   MERGE,
   MergingCursor,
+  minMax,
   NEVER,
   PUT,
   ROW,
@@ -115,6 +116,17 @@ describe.each([false, true])('reverse=%s', (reverse) => {
       timestamps.push(row.timestamp);
     expect(timestamps).toEqual([7000, 7000, 7000, 7000]);
     expect(reads.reduce((sum, { length }) => sum + length, 0)).toBeLessThan(size / 40);
+  });
+
+  it('blocks that are refused are as if empty', async () => {
+    const collectors = [minMax('first', { type: 'uint8', offset: 0 })];
+    const rows = versions('a', 200).map((row) => ({ ...row, value: new Uint8Array(50).fill(row.timestamp) }));
+    const sst = Sst.openBytes(encodeSst(rows, { blockBytes: 1, collectors }).bytes, { collectors });
+    const mayMatch = ({ first }: Record<string, unknown>): boolean =>
+      [1, 100].includes((first as { min: number }).min);
+    const timestamps = [];
+    for await (const row of sst.scan({ reverse, mayMatch })) timestamps.push(row.timestamp);
+    expect(timestamps).toEqual([100]);
   });
 
   it('short leaps go on reading ahead', async () => {
