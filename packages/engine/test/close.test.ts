@@ -248,7 +248,9 @@ describe('close', () => {
     });
     await store.put('k', 'v');
     isHung = true;
-    const reads = [() => store.get('k'), () => store.scan(), () => store.get('k', { atLeast: 'latest' })];
+    // The second refresh waits for the first one.
+    const latest = () => store.get('k', { atLeast: 'latest' });
+    const reads = [() => store.get('k'), () => store.scan(), latest, latest];
     const codes = Promise.all(reads.map(codeOf));
     await gate.reached;
     await store.close();

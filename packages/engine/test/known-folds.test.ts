@@ -61,7 +61,7 @@ describe('a key with many operands', () => {
       calls.folds = 0;
       const rows = await rowsOf(writer.scan({ reverse }));
       expect(rows.sort()).toEqual(['j=', `k=${'x'.repeat(time - 1)}`, 'l=']);
-      if (time > 8) expect(calls.folds).toBe(1);
+      if (time > 32) expect(calls.folds).toBe(1);
     }
     await close();
   });
@@ -71,10 +71,10 @@ describe('a key with many operands', () => {
     const { writer, close } = await handles({ statistics });
     await writer.put('k', 'a', { timestamp: 1 });
     await writer.compact();
-    for (let time = 2; time <= 11; time += 1) await add(writer, 'x', time);
+    for (let time = 2; time <= 41; time += 1) await add(writer, 'x', time);
     const prune = { mayMatch: () => false, where: () => false };
     expect(await rowsOf(writer.scan({ prune }))).toEqual([]);
-    expect(text(await writer.get('k'))).toBe(`a${'x'.repeat(10)}`);
+    expect(text(await writer.get('k'))).toBe(`a${'x'.repeat(40)}`);
     await close();
   });
 

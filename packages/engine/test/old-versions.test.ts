@@ -6,15 +6,15 @@ import { newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 
 const KEYS = ['a', 'b', 'c'];
-const COMMITS = 300;
-const VALUE_BYTES = 1500;
+const COMMITS = 200;
+const VALUE_BYTES = 50_000;
 
 it.each(['delta', 'history'])('a scan passes over the blocks of old versions in %s', async (tier) => {
   const backends = newBackends();
   const options: OpenOptions = {
     ...backends,
     time: 'external',
-    tuning: { threads: 0, blockBytes: 4096, deltaRuns: 2, headFileBytes: 0 },
+    tuning: { threads: 0, baseBytes: 2 ** 30, deltaRuns: 2, headFileBytes: 0 },
   };
   const writer = await open('memory:', options);
   for (let timestamp = 1; timestamp <= COMMITS; timestamp += 1) {

@@ -127,7 +127,18 @@ export class RangeDeleteIndex {
    * done so: no later than any key of it was deleted. It may stop short. `undefined` if they do not cover `key`. Its bounds are views.
    */
   coverFrom(key: Uint8Array, direction: 1 | -1, after: number, asOf: number): RangeDelete | undefined {
-    const first = this.locate(key, 0, key.length);
+    return this.#cover(this.locate(key, 0, key.length), direction, after, asOf);
+  }
+
+  /** As {@link RangeDeleteIndex.coverFrom}, backwards from the keys right below `bound`. */
+  coverBelow(bound: Uint8Array, after: number, asOf: number): RangeDelete | undefined {
+    const bounds = this.#bounds;
+    const last = lastAtOrBelow(bounds, bound, 0, bound.length);
+    const first = last >= 0 && equalBytes(bounds[last] as Uint8Array, bound) ? last - 1 : last;
+    return first >= 0 && first + 1 < bounds.length ? this.#cover(first, -1, after, asOf) : undefined;
+  }
+
+  #cover(first: number, direction: 1 | -1, after: number, asOf: number): RangeDelete | undefined {
     let timestamp = this.newestAt(first, asOf);
     if (timestamp <= after) return undefined;
     let last = first;

@@ -11,7 +11,7 @@
  * - Timestamps strictly descend (while a backward collection is under way they ascend: it reverses at the end).
  */
 import { EMPTY_BYTES, emptyArray } from '@clortho/base';
-import { PUT, type RowKind, type RowPosition } from '@clortho/sst';
+import { NEVER, PUT, type RowKind, type RowPosition } from '@clortho/sst';
 
 /** The versions of one key. One user at a time; {@link VersionGroup.clear} makes it ready for the next key. */
 export class VersionGroup {
@@ -28,6 +28,8 @@ export class VersionGroup {
   readonly valueEnds: number[] = emptyArray();
   /** Tells whether a key was begun and not yet cleared, even if none of its versions was kept. */
   begun = false;
+  /** Tells whether its one version is what all come to: see {@link VersionGroup.answer}. */
+  isAnswered = false;
   /** About what all versions take in their blocks that were come to since it was begun, also those that were not kept. */
   bytesPassed = 0;
 
@@ -36,6 +38,7 @@ export class VersionGroup {
     for (let index = 0; index < this.length; index += 1) this.valueBytes[index] = EMPTY_BYTES;
     this.length = 0;
     this.begun = false;
+    this.isAnswered = false;
     this.bytesPassed = 0;
     this.keyBytes = EMPTY_BYTES;
   }
@@ -81,6 +84,19 @@ export class VersionGroup {
     this.valueBytes[index] = value;
     this.valueStarts[index] = 0;
     this.valueEnds[index] = value.length;
+  }
+
+  /** Replaces the versions, and those that are yet to come, by a put of what they are known to come to. The bytes are borrowed. */
+  answer(row: Pick<RowPosition, 'timestamp' | 'valueBytes' | 'valueStart' | 'valueEnd'>): void {
+    this.dropVersions();
+    this.timestamps[0] = row.timestamp;
+    this.ends[0] = NEVER;
+    this.kinds[0] = PUT;
+    this.valueBytes[0] = row.valueBytes;
+    this.valueStarts[0] = row.valueStart;
+    this.valueEnds[0] = row.valueEnd;
+    this.length = 1;
+    this.isAnswered = true;
   }
 
   /** Keeps the key and forgets its versions. */

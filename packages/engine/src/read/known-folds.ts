@@ -26,9 +26,9 @@ export class KnownFolds {
     this.#rows = new RowCache({ bytesMax: Math.floor(bytesMax) });
   }
 
-  /** Tells whether a fold of a key is known. `hash` is that of the key. */
-  has({ record }: Family, key: Uint8Array, hash: Hash64): boolean {
-    return this.#rows.find(record.number, key, hash.low | 0, hash.high | 0);
+  /** Tells whether a fold of a key is known that a read at `asOf` can use. `hash` is that of the key. */
+  has({ record }: Family, key: Uint8Array, hash: Hash64, asOf: number): boolean {
+    return this.#rows.find(record.number, key, hash.low | 0, hash.high | 0) && this.#rows.since <= asOf;
   }
 
   /** Returns a copy of the value that the operand of `timestamp` gave a key, if that is known. `hash` is that of the key. */

@@ -75,6 +75,11 @@ export class Lookup {
     return this.#cursor?.awaitedBlock ?? -1;
   }
 
+  /** How many versions it has come to. */
+  get versions(): number {
+    return this.#group.length;
+  }
+
   /**
    * Begins the lookup of `key`, which must not change until the lookup ends; `hash` is its own, if that is known. Above `writtenUpTo`
    * nobody has written it.

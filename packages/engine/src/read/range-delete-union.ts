@@ -8,6 +8,9 @@ import { compareBytes } from '@clortho/base';
 import { NO_RANGE_DELETE, type RangeDeleteIndex, type RangeDeletes } from '@clortho/compaction';
 import { NEVER, type RangeDelete } from '@clortho/sst';
 
+/** So many times does a cover go on in another index, in a millisecond or two. */
+const COVER_PIECES_MAX = 1024;
+
 /** See the module. */
 export class RangeDeleteUnion implements RangeDeletes {
   readonly #indexes: readonly RangeDeleteIndex[];
@@ -51,12 +54,29 @@ export class RangeDeleteUnion implements RangeDeletes {
     return first;
   }
 
-  /** What one of them covers, the one that reaches furthest. */
   coverFrom(key: Uint8Array, direction: 1 | -1, after: number, asOf: number): RangeDelete | undefined {
+    let cover = this.#furthest(direction, (index) => index.coverFrom(key, direction, after, asOf));
+    for (let pieces = 1; cover !== undefined && pieces < COVER_PIECES_MAX; pieces += 1) {
+      const { start, end, timestamp }: RangeDelete = cover;
+      const next = this.#furthest(direction, (index) =>
+        direction === 1 ? index.coverFrom(end, 1, after, asOf) : index.coverBelow(start, after, asOf),
+      );
+      if (next === undefined) break;
+      const bounds = direction === 1 ? { start, end: next.end } : { start: next.start, end };
+      cover = { ...bounds, timestamp: Math.min(timestamp, next.timestamp) };
+    }
+    return cover;
+  }
+
+  /** Returns of the covers of all indexes the one that reaches furthest. */
+  #furthest(
+    direction: 1 | -1,
+    coverOf: (index: RangeDeleteIndex) => RangeDelete | undefined,
+  ): RangeDelete | undefined {
     const edge = direction === 1 ? 'end' : 'start';
     let furthest: RangeDelete | undefined;
     for (const index of this.#indexes) {
-      const cover = index.coverFrom(key, direction, after, asOf);
+      const cover = coverOf(index);
       if (cover === undefined) continue;
       if (furthest === undefined || direction * compareBytes(cover[edge], furthest[edge]) > 0)
         furthest = cover;

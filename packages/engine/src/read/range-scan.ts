@@ -295,7 +295,7 @@ export class RangeScan {
         : keyInterval(keySuccessor(last), end);
     this.#rowsMax = Math.min(GROWTH * this.#rowsMax, CHUNK_ROWS);
     this.#restarts = 0;
-    this.#beginningsLeft = 0;
+    if (this.#rows.length > 0) this.#beginningsLeft = 0;
   }
 
   /** Notes where a load has led: past keys that have no row to show, which a scan that starts over need not go through again. */

@@ -9,24 +9,24 @@ import { type Hash64, hashBytes } from '@clortho/base';
 import type { Resolved, VersionGroup } from '@clortho/compaction';
 import { BLOCKED } from '@clortho/sst';
 import { Lookup, type LookupTarget } from './lookup.ts';
-import type { KeySlice } from './resolved-row.ts';
+
+/** A scan comes to many keys: it must not push the folds that save much out for those that save little. */
+const VERSIONS_MIN = 32;
+/** To fold an operand takes as long as to pass so many bytes, about. */
+const OPERAND_BYTES = 64;
 
 /** Scans use them in turns, for nothing is awaited meanwhile. */
 const lookup = new Lookup();
 const hash: Hash64 = { low: 0, high: 0 };
 
-/** Tells whether a read may meet operands. */
-export function hasOperands({ family, files }: LookupTarget): boolean {
-  return family.record.merge !== undefined && files.delta.some(({ merges }) => merges > 0);
-}
-
-/** Returns the row of a key that was folded before, if it has one and memory can answer. */
-export function lookUpFolded(target: LookupTarget, slice: KeySlice): Resolved | undefined {
-  const key = hashed(slice);
-  if (!target.folds.has(target.family, key, hash)) return undefined;
+/** Returns the row of a group's key, if it has one, was folded before, and memory can answer. */
+export function lookUpFolded(target: LookupTarget, group: VersionGroup): Resolved | undefined {
+  const key = hashed(group);
+  if (!target.folds.has(target.family, key, hash, target.time.asOf)) return undefined;
   try {
     lookup.start(target, key, hash);
     const resolved = lookup.step() === BLOCKED ? BLOCKED : lookup.resolve();
+    group.bytesPassed += OPERAND_BYTES * lookup.versions;
     return resolved === BLOCKED ? undefined : resolved;
   } finally {
     lookup.end();
@@ -35,10 +35,10 @@ export function lookUpFolded(target: LookupTarget, slice: KeySlice): Resolved | 
 
 /** Remembers what the versions of a key came to. None that count may have been left out. */
 export function noteFold({ folds, family }: LookupTarget, group: VersionGroup, folded: Resolved): void {
-  folds.note(family, hashed(group), hash, folded, group.length);
+  if (group.length >= VERSIONS_MIN) folds.note(family, hashed(group), hash, folded, group.length);
 }
 
-function hashed({ keyBytes, keyStart, keyEnd }: KeySlice): Uint8Array {
+function hashed({ keyBytes, keyStart, keyEnd }: VersionGroup): Uint8Array {
   hashBytes(keyBytes, keyStart, keyEnd, hash);
   return keyBytes.subarray(keyStart, keyEnd);
 }

@@ -15,7 +15,7 @@ import { abortable, isEmptyInterval, type KeyInterval, keyInterval } from '@clor
 import {
   collectGroup,
   collectGroupBackward,
-  type Resolved,
+  type LookUp,
   resolveAt,
   VersionGroup,
   type VersionRules,
@@ -27,7 +27,7 @@ import { HiddenKeys } from './hidden-keys.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { loadRangeDeletes, rangeDeletesOf } from './range-deletes.ts';
 import { NO_FLOOR } from './read-time.ts';
-import { hasOperands, lookUpFolded, noteFold } from './scan-folds.ts';
+import { lookUpFolded, noteFold } from './scan-folds.ts';
 import { ScanLeg } from './scan-leg.ts';
 import type { ShardRange } from './shard-cursor.ts';
 
@@ -40,14 +40,12 @@ const PASSED_BYTES_MAX = 1024 * 1024;
 export class ShardScan {
   readonly #range: ShardRange;
   readonly #gaps: KnownGaps | undefined;
-  readonly #hasOperands: boolean;
   #leg: ScanLeg;
   /** `undefined` until the range deletes are at hand. */
   #rules: VersionRules | undefined;
   /** Of the key that is being resolved; most short scans meet none. */
   #group: VersionGroup | undefined;
-  /** Its row, if that was looked up: then no version is needed. */
-  #lookedUp: Resolved | undefined;
+  #lookUp: LookUp | undefined;
   #hiddenKeys: HiddenKeys | undefined;
   /** What the fills before this one have gathered. */
   #shownBytes = 0;
@@ -57,7 +55,6 @@ export class ShardScan {
     const { tables, family, files } = range.target;
     this.#range = range;
     this.#gaps = gaps;
-    this.#hasOperands = hasOperands(range.target);
     const rangeDeletes = rangeDeletesOf(tables, files.delta);
     if (rangeDeletes !== BLOCKED) this.#rules = family.rulesWith(rangeDeletes);
     this.#leg = new ScanLeg(range, range.interval, NO_FLOOR);
@@ -110,7 +107,8 @@ export class ShardScan {
     bytesMax: number,
     onFolded: ((row: number) => void) | undefined,
   ): Step {
-    const { target } = this.#range;
+    const { target, mayMatch } = this.#range;
+    const { time } = target;
     const collect = this.#range.reverse ? collectGroupBackward : collectGroup;
     let hidden = 0;
     let passed = 0;
@@ -123,21 +121,22 @@ export class ShardScan {
           if (this.#leaveLeg()) continue;
           return END;
         }
-        if (leg.step === ROW && this.#hasOperands) this.#lookedUp = lookUpFolded(target, leg.cursor);
       }
       if (leg.step === BLOCKED) return BLOCKED;
       this.#group ??= new VersionGroup();
+      this.#lookUp ??= lookUpFolded.bind(undefined, target);
       const group = this.#group;
-      const asOf = this.#lookedUp === undefined ? target.time.asOf : Number.NEGATIVE_INFINITY;
-      leg.step = collect(leg.cursor, group, leg.step, asOf);
+      leg.step = collect(leg.cursor, group, leg.step, time.asOf, this.#lookUp);
       if (leg.step === BLOCKED) return BLOCKED;
-      const resolved = this.#lookedUp ?? this.#resolve(group, rules);
+      group.dropUpTo(leg.floor);
+      const resolved = resolveAt(group, time.asOf, rules, time.expiryAt);
       if (resolved === undefined) {
         hidden += 1;
         this.#pass(group, rules, this.#shownBytes + into.bytes);
       } else {
         this.#hiddenKeys?.endAt(group);
-        if (group.length > 0 && group.kinds[0] === MERGE) onFolded?.(into.length);
+        if (group.kinds[0] === MERGE) onFolded?.(into.length);
+        if (resolved.owned && mayMatch === undefined) noteFold(target, group, resolved);
         into.addResolved(group, resolved);
       }
       passed += group.bytesPassed;
@@ -145,14 +144,6 @@ export class ShardScan {
       if (hidden === HIDDEN_KEYS_MAX || passed >= PASSED_BYTES_MAX) break;
     }
     return ROW;
-  }
-
-  #resolve(group: VersionGroup, rules: VersionRules): Resolved | undefined {
-    const { target, mayMatch } = this.#range;
-    group.dropUpTo(this.#leg.floor);
-    const resolved = resolveAt(group, target.time.asOf, rules, target.time.expiryAt);
-    if (resolved?.owned && mayMatch === undefined) noteFold(target, group, resolved);
-    return resolved;
   }
 
   /** Passes a key that has no row to show, and what is known to be like it. */

@@ -49,11 +49,14 @@ export class Refresher {
   /** Refreshes until `signal` aborts, and rejects then. */
   async run(signal: AbortSignal): Promise<void> {
     let readAtMs: number | undefined;
+    let lookedMs = this.#clock.monotonic();
     for (;;) {
       this.#expectNext();
       // However long a refresh takes: only a process that was stopped is late.
       await this.#clock.sleep(this.#everyMs, signal, { background: true });
-      this.#note(this.#keeper.readAtMs !== readAtMs);
+      const sinceMs = this.#clock.monotonic() - lookedMs;
+      lookedMs += sinceMs;
+      this.#note(this.#keeper.readAtMs !== readAtMs, Math.min(sinceMs, this.#everyMs + LATE_MS_MIN));
       readAtMs = this.#keeper.readAtMs;
       if (this.overdue() === undefined && !this.#isRefreshing) this.#refresh().catch(this.#keepCause);
     }
@@ -76,8 +79,8 @@ export class Refresher {
   }
 
   /** Hears whether the heads were read since the last time. */
-  #note(wereRead: boolean): void {
-    this.#failingMs = wereRead ? 0 : this.#failingMs + this.#everyMs;
+  #note(wereRead: boolean, sinceMs: number): void {
+    this.#failingMs = wereRead ? 0 : this.#failingMs + sinceMs;
     if (wereRead) this.#cause = undefined;
     const isFailing = this.#failingMs >= FAILING_MS_MIN;
     if (isFailing === this.#isFailing) return;

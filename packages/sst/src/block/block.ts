@@ -44,6 +44,8 @@ export class Block implements Keys {
   readonly valueBytes: Uint8Array;
   /** The same memory, for copying by words. */
   readonly valueWords: DataView;
+  /** Whether no key has two rows. */
+  readonly isDistinct: boolean;
   /** What a cache charges for the block, in bytes. */
   readonly weight: number;
   readonly #timestamps: Integers;
@@ -73,6 +75,7 @@ export class Block implements Keys {
     this.keyBytes = keys.keyBytes;
     this.valueBytes = valueBytes;
     this.valueWords = new DataView(valueBytes.buffer, valueBytes.byteOffset, valueBytes.length);
+    this.isDistinct = isDistinct;
     this.#timestamps = timestamps;
     this.#timestampValues = timestamps.values;
     this.#endValues = ends.values;

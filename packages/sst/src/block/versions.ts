@@ -17,11 +17,13 @@ const { ROW_NUMBERS } = ROW_TABLE;
 
 /** Returns the next row that has another key or is not newer than `asOf`; `block.rows` if there is none. */
 export function nextNeeded(block: Block, row: number, asOf: number): number {
+  if (block.isDistinct) return row + 1;
   return furthestVersion(block, row, 1, asOf, Number.POSITIVE_INFINITY) + 1;
 }
 
 /** Returns the nearest row before that a read at `asOf` may need; -1 if there is none. */
 export function previousNeeded(block: Block, row: number, asOf: number): number {
+  if (block.isDistinct) return row - 1;
   if (block.timestampAt(row) > asOf)
     return furthestVersion(block, row, -1, asOf, Number.POSITIVE_INFINITY) - 1;
   // Whoever comes through operands one by one must not look at all of them each time.

@@ -5,8 +5,8 @@
  *     of a size   | 1  2  3 | 4  5  6 |, past the cache, for merges and for scans of whole files; a merge, which reads all there
  *                 is, asks for the next one as soon as it has one
  *
- * A stretch grows only as its cursor moves on from a block that had to be loaded into one that has to be: seeks, blocks that
- * are in memory, and leaps beyond the largest stretch begin again with one block. So a scan reads at most twice what it passes.
+ * A stretch grows only as its cursor moves on from a block that had to be loaded into one that has to be: seeks, and blocks
+ * that are in memory, begin again with one block. So a scan reads at most twice what it needs.
  *
  * Invariants:
  * - A block of a growing stretch enters the cache when the cursor comes to it, decoded once.
@@ -98,10 +98,16 @@ export class ReadAhead {
     return this.#share(await this.#blocks.readStretch(ordinal, first, end, signal), windowBytes, ordinal);
   }
 
-  /** Hears that the cursor goes from one block to another without those between. */
-  leap(from: number, to: number): void {
-    const bytes = Math.abs(this.#index.offsetAt(to) - this.#index.offsetAt(from));
-    if (bytes > this.#blocks.readAheadBytesMax) this.#windowBytes = 0;
+  /**
+   * Tells whether a cursor is to leap from one block to another; then stretches begin to grow anew. Through the cache it leaps only over more than
+   * a stretch can have: less takes no longer than a request, and would be read ahead and not kept.
+   */
+  leaps(from: number, to: number): boolean {
+    const index = this.#index;
+    const bytes = index.offsetAt(Math.max(from, to)) - index.endAt(Math.min(from, to));
+    if (this.#bytesFixed === 0 && bytes <= this.#blocks.readAheadBytesMax) return false;
+    this.#windowBytes = 0;
+    return true;
   }
 
   /** Lets go of the stretch. */

@@ -176,7 +176,7 @@ export class SstCursor implements BlockCursor {
       const row = this.#visible(block, needed, 1);
       if (row < this.#rowEnd) return this.#show(block, row);
       if (asOf !== undefined && needed === block.rows)
-        return this.#leap(Math.max(this.#ordinal + 1, this.#index.find(this.#key(), asOf)), FIRST);
+        return this.#leap(this.#index.find(this.#key(), asOf), 1);
     } else if (this.#picked !== undefined) return this.#showPicked(this.#picked.pop());
     return this.nextBlock();
   }
@@ -198,7 +198,7 @@ export class SstCursor implements BlockCursor {
       const needed = asOf === undefined ? this.#row - 1 : this.#passBack(block, asOf);
       const row = this.#visible(block, needed, -1);
       if (row >= this.#rowStart) return this.#show(block, row);
-      if (asOf !== undefined && needed < 0) return this.#leap(this.#blockBefore(asOf), LAST);
+      if (asOf !== undefined && needed < 0) return this.#leap(this.#blockBefore(asOf), -1);
     }
     return this.#arrive(Math.max(this.#ordinal - 1, this.#firstBlock - 1), LAST);
   }
@@ -298,13 +298,16 @@ export class SstCursor implements BlockCursor {
     if (this.timestamp > asOf) return this.#index.find(this.#key(), Number.POSITIVE_INFINITY);
     // The index does not tell how far operands reach, and a block that is refused hides nothing.
     if (this.#hasOperands || this.#mayMatch !== undefined) return this.#ordinal - 1;
-    return Math.min(this.#ordinal - 1, this.#index.find(this.#key(), asOf) + 1);
+    return this.#index.find(this.#key(), asOf) + 1;
   }
 
-  /** Moves into another block, past versions of one key. */
-  #leap(ordinal: number, wish: Wish): Step {
-    if (ordinal >= this.#firstBlock && ordinal < this.#endBlock) this.#ahead.leap(this.#ordinal, ordinal);
-    return this.#arrive(ordinal, wish);
+  /** Moves into the next block in a direction, or as far as `ordinal`, up to which there are only versions that are not needed. */
+  #leap(ordinal: number, direction: 1 | -1): Step {
+    const next = this.#ordinal + direction;
+    const isFar =
+      direction * (ordinal - next) > 0 &&
+      (ordinal < this.#firstBlock || this.#ahead.leaps(this.#ordinal, ordinal));
+    return this.#arrive(isFar ? ordinal : next, direction === 1 ? FIRST : LAST);
   }
 
   #key(): Uint8Array {

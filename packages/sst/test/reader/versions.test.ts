@@ -17,7 +17,7 @@ import {
   Sst,
 } from '../../src/index.ts';
 import { compareRows, rowAt, rowsArbitrary, textOf, timestampArbitrary } from '../support/rows.ts';
-import { sourceOf } from '../support/sources.ts';
+import { mapCache, sourceOf } from '../support/sources.ts';
 import { settled } from '../support/walk.ts';
 
 function versions(key: string, count: number, kindOf: (timestamp: number) => RowKind = () => PUT): Row[] {
@@ -129,11 +129,23 @@ describe.each([false, true])('reverse=%s', (reverse) => {
     expect(timestamps).toEqual([100]);
   });
 
-  it('short leaps go on reading ahead', async () => {
+  it('fewer than a stretch has are read ahead', async () => {
     const rows = Array.from({ length: 200 }, (_, at) => versions(`key/${1000 + at}`, 300)).flat();
     const { sst, reads, size } = await opened(rows, 1024, 65_536);
     await visited(sst.cursor(), NEVER, reverse);
     expect(reads.length).toBeLessThan(size / 65_536 + 10);
+  });
+
+  it('… and kept for a scan at another time', async () => {
+    const rows = Array.from({ length: 100 }, (_, at) => versions(`key/${1000 + at}`, 600)).flat();
+    const { bytes } = encodeSst(rows, { blockBytes: 1024, codec: 'none' });
+    const source = sourceOf(bytes);
+    const cache = { cache: mapCache(), file: 0 };
+    const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: 65_536, cache });
+    await visited(sst.cursor(), NEVER, reverse);
+    source.reads.length = 0;
+    await visited(sst.cursor(), 300, reverse);
+    expect(source.reads.length).toBeLessThanOrEqual(1);
   });
 
   it('what is passed over in a block is told', async () => {
