@@ -17,7 +17,7 @@
  *   that the group is complete and nothing follows.
  * - With `asOf`, the group holds what {@link resolveAt} at exactly that time needs, and nothing else. The cursor is told to pass over the rest.
  */
-import { BLOCKED, END, MERGE, ROW, type RowCursor, type Step } from '@clortho/sst';
+import { BLOCKED, MERGE, ROW, type RowCursor, type Step } from '@clortho/sst';
 import type { Resolved } from './resolve-at.ts';
 import type { VersionGroup } from './version-group.ts';
 
@@ -38,20 +38,11 @@ export function collectGroup(
   lookUp?: LookUp,
 ): Step {
   let at = step;
-  if (at === BLOCKED || (at === END && !group.begun)) return at;
-  let isFirst = !group.begun;
-  if (isFirst) group.begin(cursor);
-  for (; at === ROW && group.holds(cursor); isFirst = false) {
-    group.bytesPassed += bytesOf(cursor);
-    if (asOf === undefined) group.push(cursor);
-    else if (cursor.timestamp <= asOf && !isSettled(group)) add(cursor, group, lookUp);
-    // Most keys have one version, and nothing to search for.
-    if (asOf === undefined || isFirst) at = cursor.next();
-    else {
-      at = cursor.next(isSettled(group) ? Number.NEGATIVE_INFINITY : asOf);
-      group.bytesPassed += cursor.bytesPassed ?? 0;
-    }
+  if (at === ROW && !group.begun) {
+    begin(cursor, group, asOf);
+    at = cursor.next();
   }
+  while (at === ROW && group.holds(cursor)) at = takeOlder(cursor, group, asOf, lookUp);
   return at;
 }
 
@@ -67,25 +58,48 @@ export function collectGroupBackward(
   lookUp?: LookUp,
 ): Step {
   let at = step;
-  if (at === BLOCKED || (at === END && !group.begun)) return at;
-  let isFirst = !group.begun;
-  if (isFirst) group.begin(cursor);
-  for (; at === ROW && group.holds(cursor); isFirst = false) {
-    group.bytesPassed += bytesOf(cursor);
-    if (asOf === undefined) group.push(cursor);
-    else if (cursor.timestamp <= asOf && !group.isAnswered) {
-      // Whatever is below a version that is no operand can neither be seen nor be folded.
-      if (cursor.kind !== MERGE) group.dropVersions();
-      add(cursor, group, lookUp);
-    }
-    if (asOf === undefined || isFirst) at = cursor.previous();
-    else {
-      at = cursor.previous(group.isAnswered ? Number.NEGATIVE_INFINITY : asOf);
-      group.bytesPassed += cursor.bytesPassed ?? 0;
-    }
+  if (at === ROW && !group.begun) {
+    begin(cursor, group, asOf);
+    at = cursor.previous();
   }
+  while (at === ROW && group.holds(cursor)) at = takeNewer(cursor, group, asOf, lookUp);
   if (at !== BLOCKED) group.reverse();
   return at;
+}
+
+/** Takes the first version. Most keys have no other, and nothing to search for. */
+function begin(cursor: RowCursor, group: VersionGroup, asOf: number | undefined): void {
+  group.begin(cursor);
+  group.bytesPassed = bytesOf(cursor);
+  if (asOf === undefined || cursor.timestamp <= asOf) group.push(cursor);
+}
+
+function takeOlder(cursor: RowCursor, group: VersionGroup, asOf?: number, lookUp?: LookUp): Step {
+  group.bytesPassed += bytesOf(cursor);
+  if (asOf === undefined) {
+    group.push(cursor);
+    return cursor.next();
+  }
+  if (cursor.timestamp <= asOf && !isSettled(group)) add(cursor, group, lookUp);
+  const step = cursor.next(isSettled(group) ? Number.NEGATIVE_INFINITY : asOf);
+  group.bytesPassed += cursor.bytesPassed ?? 0;
+  return step;
+}
+
+function takeNewer(cursor: RowCursor, group: VersionGroup, asOf?: number, lookUp?: LookUp): Step {
+  group.bytesPassed += bytesOf(cursor);
+  if (asOf === undefined) {
+    group.push(cursor);
+    return cursor.previous();
+  }
+  if (cursor.timestamp <= asOf && !group.isAnswered) {
+    // Whatever is below a version that is no operand can neither be seen nor be folded.
+    if (cursor.kind !== MERGE) group.dropVersions();
+    add(cursor, group, lookUp);
+  }
+  const step = cursor.previous(group.isAnswered ? Number.NEGATIVE_INFINITY : asOf);
+  group.bytesPassed += cursor.bytesPassed ?? 0;
+  return step;
 }
 
 function add(cursor: RowCursor, group: VersionGroup, lookUp: LookUp | undefined): void {
