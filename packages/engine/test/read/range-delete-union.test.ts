@@ -51,3 +51,16 @@ it('many files have few indexes, and each range delete goes into few', () => {
   vi.restoreAllMocks();
   expect(indexed).toBeLessThan(20 * FILES * EACH);
 });
+
+it('an index is not kept when another file has taken the place of one of its own', () => {
+  const fileOf = (timestamp: number): FileEntry =>
+    ({ rangeDeletes: 1, lower: keyOf(0), maxTimestamp: timestamp }) as FileEntry;
+  const get = ({ maxTimestamp: timestamp }: FileEntry) => ({
+    rangeDeletes: [{ start: keyOf(0), end: keyOf(1), timestamp }],
+  });
+  const oldest = fileOf(1);
+  for (const timestamp of [2, 3]) {
+    const index = rangeDeletesOf({ get } as unknown as Tables, [fileOf(timestamp), oldest]);
+    expect((index as RangeDeleteIndex).newestCovering(keyOf(0), 9)).toBe(timestamp);
+  }
+});
