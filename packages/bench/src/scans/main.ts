@@ -19,8 +19,6 @@ const WARM_ROUNDS = 6;
 const FEWER = 10;
 /** … and may be this much faster. */
 const GROWTH_MOST = 2;
-/** Searches take a logarithm, and the stores have other runs. To go through all versions is ten times. */
-const VERSIONS_GROWTH_MOST = 3;
 const BACKWARD_REQUESTS_MOST = 1.2;
 
 await runBench({
@@ -125,7 +123,7 @@ async function hotKeys(random: Random, rows: number, rounds: number): Promise<Fi
           name: '… times that with a tenth of them',
           value: many / few,
           unit: '×',
-          bar: { most: VERSIONS_GROWTH_MOST },
+          bar: { most: GROWTH_MOST },
         },
       );
     }
