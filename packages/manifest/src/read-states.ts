@@ -8,12 +8,15 @@ import { ClorthoError } from '@clortho/base';
 import type { ManifestContext } from './manifest-context.ts';
 import { headKey, loadState, type ShardState, VanishedSegment } from './shard-state.ts';
 
+/** How often heads are read again. */
+const RELOADS_MAX = 8;
+
 /**
  * Returns the states of shards at one moment, in the order of `shards`. `known` has, in the same order, what the
  * caller knows of them; a shard that did not move comes back as it was.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT` if a head is missing, damaged, or names a segment that is gone;
- *   `CLORTHO_INVALID` for more shards than registers are read in one call; whatever registers and objects throw.
+ *   `CLORTHO_UNAVAILABLE` if segments vanished again and again; `CLORTHO_INVALID` for more shards than registers are read in one call; whatever registers and objects throw.
  */
 export async function readStates(
   context: Pick<ManifestContext, 'objects' | 'registers'>,
@@ -28,6 +31,10 @@ export async function readStates(
       return await readCut(context, store, shards, known, signal);
     } catch (error) {
       if (!(error instanceof VanishedSegment) || vanished.has(error.object)) throw error;
+      if (vanished.size >= RELOADS_MAX) {
+        const message = `checkpoints are replaced faster than they are read: reloads=${RELOADS_MAX}`;
+        throw new ClorthoError('CLORTHO_UNAVAILABLE', message, { cause: error });
+      }
       vanished.add(error.object);
     }
   }

@@ -172,6 +172,21 @@ describe('reading states', () => {
     expect(reads).toBe(2);
   });
 
+  it('gives up, and reports no damage, if that happens every time', async () => {
+    const { context, state } = await newShard();
+    let last = await commitMany(context, state, 16);
+    const read = async (keys: readonly string[]) => {
+      const heads = await context.registers.read(keys);
+      const gone = segmentKey(last.head.segments.at(-1)?.id as string);
+      while (last.head.segments.some(({ id }) => segmentKey(id) === gone))
+        last = await commitMany(context, last, 1);
+      await context.objects.delete([gone]);
+      return heads;
+    };
+    const outrun = { objects: context.objects, registers: { ...context.registers, read } };
+    await expect(readStates(outrun, STORE, [0])).rejects.toMatchObject({ code: 'CLORTHO_UNAVAILABLE' });
+  });
+
   it('reports damage when the head read again still names what is gone', async () => {
     const { context, state } = await newShard();
     const { head } = await commitMany(context, state, 200);

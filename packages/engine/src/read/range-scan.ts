@@ -11,7 +11,6 @@
  * - At most one chunk is gathered, and one load under way, at a time.
  */
 import {
-  abortable,
   type Clock,
   intersectIntervals,
   isClorthoError,
@@ -28,8 +27,8 @@ import type { Family } from '../catalog/family.ts';
 import { finishesWithin } from '../finishes-within.ts';
 import { checkOrder } from '../input/range.ts';
 import type { TimeMode } from '../options.ts';
+import { type NewerViews, RESTARTS_MAX, viewAfter } from '../view/restarts.ts';
 import { positionsOf, type StoreView, shardInterval } from '../view/store-view.ts';
-import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
 import { GatheredRows } from './gathered-rows.ts';
 import type { KnownFolds } from './known-folds.ts';
@@ -50,8 +49,6 @@ const FIRST_ROWS = 4;
 const GROWTH = 4;
 /** … up to so many. */
 const CHUNK_ROWS = 1024;
-/** How often a read starts over because files vanished under it, before it gets any further. */
-const RESTARTS_MAX = 8;
 /** How long a scan that is left waits for what is being loaded for it. */
 const LEAVE_MS = 100;
 
@@ -63,10 +60,7 @@ export interface RangeScanContext {
   readonly turns: Turns;
   readonly clock: Clock;
   readonly time: TimeMode;
-  readonly source: {
-    /** Returns a newer view after `lost` vanished, or throws it. */
-    replace(lost: VanishedFile): Promise<StoreView>;
-  };
+  readonly source: NewerViews;
 }
 
 /** Where and when a scan begins. */
@@ -78,15 +72,6 @@ export interface ScanStart {
 
 /** How to scan. */
 export type RangeScanOptions = Pick<ScanOptions, 'reverse' | 'prune' | 'signal' | 'limit'>;
-
-/**
- * Tells whether a read that failed may start over: because a file vanished, or was damaged for the first time. It may have been so on the
- * way, and kept on disk; now it is not there any more.
- */
-export function isWorthAnother(error: unknown, restarts: number): boolean {
-  if (error instanceof VanishedFile) return restarts < RESTARTS_MAX;
-  return restarts === 0 && isClorthoError(error, 'CLORTHO_CORRUPT');
-}
 
 /** What a scan has read and skipped so far. */
 export class ReadCounts implements PruneReport {
@@ -219,18 +204,24 @@ export class RangeScan {
 
   /** Goes back to behind the last row that was returned, on a view that has all files; throws `error` if that is not worth it. */
   async #startOver(error: unknown): Promise<void> {
+    this.#loading = undefined;
+    this.#rows.clear();
+    this.#leaveShard();
+    this.#done = 0;
     if (this.#beginningsLeft > 0 && isClorthoError(error, 'CLORTHO_HISTORY_TRUNCATED')) {
       this.#beginningsLeft -= 1;
       this.#first = this.#view;
       this.#rest = this.#range;
-    } else if (isWorthAnother(error, this.#restarts)) this.#restarts += 1;
-    else throw error;
-    this.#loading = undefined;
-    this.#rows.clear();
-    this.#leaveShard();
-    if (error instanceof VanishedFile)
-      this.#view = await abortable(this.#context.source.replace(error), this.#options.signal);
-    this.#done = 0;
+      return;
+    }
+    this.#view = await viewAfter(
+      this.#context.source,
+      error,
+      this.#view,
+      this.#restarts,
+      this.#options.signal,
+    );
+    this.#restarts += 1;
   }
 
   /** Returns rows, `undefined` at the end, or BLOCKED: a load was begun, or others have to get their turn. */

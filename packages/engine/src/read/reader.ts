@@ -43,8 +43,8 @@ import { keyIntervalOf } from '../input/range.ts';
 import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
 import { Pace } from '../pace.ts';
+import { type NewerViews, viewAfter } from '../view/restarts.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
-import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
@@ -52,7 +52,7 @@ import { isSteady, type KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
 import { GETS_IN_FLIGHT_MAX, Lookups } from './lookups.ts';
 import { INDEXED, PlainLookup } from './plain-lookup.ts';
-import { isWorthAnother, RangeScan, type ScanStart } from './range-scan.ts';
+import { RangeScan, type ScanStart } from './range-scan.ts';
 import { checkStillKept, readHistory } from './read-history.ts';
 import type { ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
@@ -62,15 +62,13 @@ import { BYTES_PER_LOOK, type Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
 
 /** Where a reader gets its views from. */
-export interface ViewSource {
+export interface ViewSource extends NewerViews {
   /** Returns the view that a call reads which asks for nothing else. */
   view(): StoreView;
   /** Returns a view in which `atLeast` holds; by then `family` is known, if it existed. */
   atLeast(options: Pick<ReadOptions, 'atLeast' | 'family'>): Promise<StoreView>;
   /** Returns a view in which `timestamp` is settled on every shard that is read. */
   close(timestamp: number, read: KeysRead): Promise<StoreView>;
-  /** Returns a newer view after `lost` vanished, or throws it. */
-  replace(lost: VanishedFile): Promise<StoreView>;
 }
 
 /** What memory has to say of a key: its value, that it has none, or nothing. */
@@ -295,7 +293,7 @@ export class Reader {
         }
         return;
       } catch (error) {
-        view = await this.#viewAfter(error, view, restarts, options.signal);
+        view = await viewAfter(this.#context.source, error, view, restarts, options.signal);
         if (below !== NEVER && options.from === undefined) checkStillKept(family, state, stateOf(view, key));
       }
     }
@@ -413,7 +411,7 @@ export class Reader {
         const target = this.#target(state, family, timeOf(state, family, settled?.timestamp, now));
         return await this.#lookup(target, key, this.#valueOf, signal);
       } catch (error) {
-        view = await this.#viewAfter(error, view, restarts, signal);
+        view = await viewAfter(this.#context.source, error, view, restarts, signal);
       }
     }
   }
@@ -542,20 +540,9 @@ export class Reader {
       try {
         return await read(view);
       } catch (error) {
-        view = await this.#viewAfter(error, view, restarts, signal);
+        view = await viewAfter(this.#context.source, error, view, restarts, signal);
       }
     }
-  }
-
-  /** Returns the view on which a read that failed starts over; throws `error` if that is not worth it. */
-  async #viewAfter(
-    error: unknown,
-    view: StoreView,
-    restarts: number,
-    signal: AbortSignal | undefined,
-  ): Promise<StoreView> {
-    if (!isWorthAnother(error, restarts)) throw error;
-    return error instanceof VanishedFile ? abortable(this.#context.source.replace(error), signal) : view;
   }
 }
 

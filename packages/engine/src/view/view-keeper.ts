@@ -26,10 +26,8 @@ import {
 } from '@clortho/manifest';
 import type { Register } from '@clortho/registers';
 import type { CommitToken } from '../api.ts';
+import { outrun, RESTARTS_MAX } from './restarts.ts';
 import { joinStates, type StoreView, stateOfShard } from './store-view.ts';
-
-/** How often heads are read again because a checkpoint was replaced while it was read. */
-const RELOADS_MAX = 8;
 
 /** The registers are older than what was read of them before. */
 class WentBack extends ClorthoError {
@@ -188,7 +186,7 @@ export class ViewKeeper {
 
 /**
  * Reads all heads and what they refer to. A checkpoint may be replaced and deleted between the two: heads that
- * moved on meanwhile are read again.
+ * moved on meanwhile are read again. Only what is found wrong twice, or with heads that stand still, is damage.
  */
 async function readNewest(
   context: ManifestContext,
@@ -197,15 +195,21 @@ async function readNewest(
   signal?: AbortSignal,
 ): Promise<StoreView> {
   let map = knownMap;
-  for (let tries = 0; ; tries += 1) {
+  const faults: string[] = [];
+  for (;;) {
     const registers = await context.registers.read(map.shards.map(headKey), { signal });
     try {
       const shards = await statesOf(context, store, map, registers, known, signal);
-      if (shards.every(({ head }) => head.state === 'open')) return { map, shards };
-      throw new ClorthoError('CLORTHO_CORRUPT', 'the shard map names a sealed shard');
+      const sealed = shards.find(({ head }) => head.state !== 'open');
+      if (sealed === undefined) return { map, shards };
+      throw new ClorthoError(
+        'CLORTHO_CORRUPT',
+        `the shard map names a sealed shard: shard=${sealed.head.shard}`,
+      );
     } catch (error) {
       if (error instanceof WentBack) throw error;
-      if (tries >= RELOADS_MAX || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
+      if (!isClorthoError(error, 'CLORTHO_CORRUPT') || faults.includes(error.message)) throw error;
+      faults.push(error.message);
       const again = await context.registers.read(map.shards.map(headKey), { signal });
       const haveMoved = again.some((register, index) => register?.version !== registers[index]?.version);
       // A sealed shard keeps its head and loses its checkpoints: what it had is in the shards of the newest map.
@@ -214,6 +218,7 @@ async function readNewest(
       const [highest, known] = [Math.max(...newest.shards), Math.max(...map.shards)];
       if (highest < known) throw new WentBack(`shards=${highest} known=${known}`);
       if (!haveMoved && newest.shards.join() === map.shards.join()) throw error;
+      if (faults.length > RESTARTS_MAX) throw outrun(error);
       map = newest;
     }
   }

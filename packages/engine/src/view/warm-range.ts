@@ -23,8 +23,9 @@ import { overlapping } from '../overlapping.ts';
 import { Pace } from '../pace.ts';
 import { overlaps } from '../read/file-bounds.ts';
 import type { ViewSource } from '../read/reader.ts';
+import { viewAfter } from './restarts.ts';
 import { type StoreView, shardInterval } from './store-view.ts';
-import { type StoredFiles, VanishedFile } from './stored-files.ts';
+import type { StoredFiles } from './stored-files.ts';
 import type { Tables } from './tables.ts';
 
 /** What warming needs. */
@@ -39,8 +40,6 @@ export interface WarmContext {
 const FILES_AT_ONCE = 4;
 /** Files up to this size are brought to disk whole: that is one request. */
 const WHOLE_BYTES_MAX = 1024 * 1024;
-/** How often warming starts over because files vanished under it. */
-const RESTARTS_MAX = 8;
 
 /** Warms the files of the newest state that hold keys of the interval. */
 export async function warmRange(
@@ -95,8 +94,7 @@ export async function warmRange(
       });
       return { files: done.size, bytes };
     } catch (error) {
-      if (!(error instanceof VanishedFile) || restarts >= RESTARTS_MAX) throw error;
-      view = await source.replace(error);
+      view = await viewAfter(source, error, view, restarts, signal);
     }
   }
 }

@@ -179,7 +179,7 @@ export const GARBAGE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'engine/dist/view/view-keeper.js',
-        find: "if (tries >= RELOADS_MAX || !isClorthoError(error, 'CLORTHO_CORRUPT'))",
+        find: "if (!isClorthoError(error, 'CLORTHO_CORRUPT') || faults.includes(error.message))",
         replace: 'if (true)',
       },
     ],

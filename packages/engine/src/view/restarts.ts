@@ -1,0 +1,47 @@
+/**
+ * When a read that failed starts over, and on which view.
+ *
+ *     a file is gone      the newest view still lists it     CLORTHO_CORRUPT
+ *                         it was replaced                    again on that view; after eight times CLORTHO_UNAVAILABLE
+ *     a file is damaged   once more on the same view: it may have been so on the way, and is not on disk any more
+ *
+ * Invariant: a store is never called corrupt because others were faster than its reader.
+ */
+import { abortable, ClorthoError, isClorthoError } from '@clortho/base';
+import type { StoreView } from './store-view.ts';
+import { VanishedFile } from './stored-files.ts';
+
+/** How often a read starts over because what it needs was replaced under it, before it gets any further. */
+export const RESTARTS_MAX = 8;
+
+/** Who knows what has become of a file. */
+export interface NewerViews {
+  /** Returns a newer view after `lost` vanished, or throws it. */
+  replace(lost: VanishedFile): Promise<StoreView>;
+}
+
+/** Returns the view on which a read of `view` that has failed starts over, after so many `restarts`; throws if that is not worth it. */
+export async function viewAfter(
+  source: NewerViews,
+  error: unknown,
+  view: StoreView,
+  restarts: number,
+  signal: AbortSignal | undefined,
+): Promise<StoreView> {
+  if (error instanceof VanishedFile) {
+    const newer = await abortable(source.replace(error), signal);
+    if (restarts >= RESTARTS_MAX) throw outrun(error);
+    return newer;
+  }
+  if (restarts === 0 && isClorthoError(error, 'CLORTHO_CORRUPT')) return view;
+  throw error;
+}
+
+/** Returns the error of a read that has started over as often as it may, each time for another reason. */
+export function outrun(cause: unknown): ClorthoError {
+  return new ClorthoError(
+    'CLORTHO_UNAVAILABLE',
+    `the store changes faster than it is read; try again, call gc less often, or read a snapshot: restarts=${RESTARTS_MAX}`,
+    { cause },
+  );
+}
