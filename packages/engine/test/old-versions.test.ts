@@ -1,7 +1,8 @@
 /** Scans of keys that are written again and again: what they read does not grow with the versions. */
-import { expect, it } from 'vitest';
+import { type BlockCursor, MergingCursor } from '@clortho/sst';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
-import { text } from './support/answers.ts';
+import { rowsOf, text } from './support/answers.ts';
 import { newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 
@@ -46,4 +47,21 @@ it.each(['delta', 'history'])('a scan passes over the blocks of old versions in 
       await store.close();
     }
   }
+});
+
+it('a scan seldom looks for lone rows where there are none, and soon again where there are', async () => {
+  await using store = await open('memory:', { compaction: 'manual' });
+  const puts = (length: number, value: string) =>
+    Array.from({ length }, (_, at) => ({ type: 'put', key: `${10_000 + at}`, value }) as const);
+  const [older, newer] = [puts(4000, 'old'), puts(2000, 'new')];
+  await store.write(older);
+  await store.write(newer);
+  const choose = vi.spyOn(MergingCursor.prototype as MergingCursor<BlockCursor>, 'chooseLone');
+  const next = vi.spyOn(MergingCursor.prototype, 'next');
+  onTestFinished(() => void vi.restoreAllMocks());
+  const expected = older.map(({ key }, at) => `${key}=${at < newer.length ? 'new' : 'old'}`);
+  expect(await rowsOf(store.scan())).toEqual(expected);
+  expect(choose.mock.calls.length).toBeLessThan(newer.length / 10);
+  // Only rows that are resolved are moved over one by one.
+  expect(next.mock.calls.length).toBeLessThan(2 * newer.length + 50);
 });

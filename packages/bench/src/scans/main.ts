@@ -9,7 +9,7 @@ import type { Figure } from '../report/figure.ts';
 import { runBench } from '../report/run-bench.ts';
 import { keyOf } from '../workload/rows.ts';
 import { median } from '../workload/statistics.ts';
-import { HOT_KEYS, type Scene, Stores, scanExactly } from './stores.ts';
+import { HOT_KEYS, runsOf, type Scene, Stores, scanExactly } from './stores.ts';
 
 const LIMIT = 50;
 const ROUND_MS = 100;
@@ -60,6 +60,7 @@ async function shortScans(random: Random, rows: number, rounds: number): Promise
     ['with a time to live', await stores.living()],
     ['five runs above base', await stores.written()],
     ['… and a range delete elsewhere', await stores.written({ type: 'deleteRange', start: 'a', end: 'b' })],
+    ['all overwritten in one run', await stores.overwritten()],
     ['as of the fifth of ten versions', await stores.versioned()],
   ];
   for (const [, scene] of scenes) await scanExactly(scene, {}, rows);
@@ -108,17 +109,16 @@ async function hotKeys(random: Random, rows: number, rounds: number): Promise<Fi
     ['puts', 'put'],
     ['operands, folded before', 'merge'],
   ] as const) {
-    const scenes = [
-      await new Stores(random, rows).hot(type),
-      await new Stores(random, Math.ceil(rows / FEWER)).hot(type),
-    ];
+    const scenes = await new Stores(random, rows).hot(type, new Stores(random, Math.ceil(rows / FEWER)));
+    const runs = await Promise.all(scenes.map(({ store }) => runsOf(store)));
+    if (runs[0] !== runs[1]) throw new Error(`the stores differ in more than versions: runs=${runs}`);
     for (const reverse of [false, true]) {
       const calls = scenes.map(
         (scene) => () => scanExactly(scene, { lt: keyOf(HOT_KEYS), reverse }, HOT_KEYS),
       );
       const [many, few] = (await microsOf(calls, rounds)) as [number, number];
       figures.push(
-        { name: reverse ? '… backwards' : name, value: many, unit: 'µs' },
+        { name: reverse ? '… backwards' : `${name}, in ${runs[0]} runs`, value: many, unit: 'µs' },
         {
           name: '… times that with a tenth of them',
           value: many / few,

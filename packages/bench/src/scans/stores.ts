@@ -60,20 +60,31 @@ export class Stores {
     return { store, asOf: times[VERSIONS / 2 - 1] as number };
   }
 
-  /** The first keys were written by every commit, until there were as many versions as rows; all of those are in delta. */
-  async hot(type: 'put' | 'merge'): Promise<Scene> {
-    const url = `memory:hot-${type}-${this.#rows}`;
-    const tuning = { baseBytes: 2 ** 40 };
-    const writer = await open(url, { tuning, families: { default: { merge: 'max' } } });
-    await this.#writeAll(writer);
-    await writer.compact();
-    for (let commit = 0; commit < this.#rows / HOT_KEYS; commit += 1) {
-      const value = keyOf(commit).subarray(-4);
-      const hot = Array.from({ length: HOT_KEYS }, (_, row): Operation => ({ type, key: keyOf(row), value }));
-      await writer.write([...hot, this.#put(this.#rows - 1)]);
+  /**
+   * The first keys were written by every commit, until there were as many versions as rows; all of those are in delta. So for `other`. How many runs merges leave
+   * is chance, seven to ten, and a scan pays for each: the store that has fewer gets a commit for each that it lacks.
+   */
+  async hot(type: 'put' | 'merge', other: Stores): Promise<Scene[]> {
+    const both = [this, other];
+    const writers: Store[] = [];
+    for (const stores of both) writers.push(await open(await stores.#heat(type), { compaction: 'manual' }));
+    const runs = await Promise.all(writers.map(runsOf));
+    const scenes: Scene[] = [];
+    for (const [at, stores] of both.entries()) {
+      const writer = writers[at] as Store;
+      for (let run = runs[at] as number; run < Math.max(...runs); run += 1)
+        await writer.write(stores.#hotBatch(type, run));
+      await writer.close();
+      scenes.push({ store: await open(stores.#hotUrl(type), { readOnly: true }) });
     }
-    await writer.close();
-    return { store: await open(url, { readOnly: true }) };
+    return scenes;
+  }
+
+  /** All were overwritten since, in one run. */
+  async overwritten(): Promise<Scene> {
+    const { store } = await this.merged();
+    await store.write(Array.from({ length: this.#rows }, (_, row) => this.#put(row)));
+    return { store };
   }
 
   /** All are deleted by one range delete, and one more lies behind them. */
@@ -106,6 +117,31 @@ export class Stores {
     return { store };
   }
 
+  /** Makes a store with hot keys, and returns its URL. */
+  async #heat(type: 'put' | 'merge'): Promise<string> {
+    const url = this.#hotUrl(type);
+    const writer = await open(url, {
+      tuning: { baseBytes: 2 ** 40 },
+      families: { default: { merge: 'max' } },
+    });
+    await this.#writeAll(writer);
+    await writer.compact();
+    for (let commit = 0; commit < this.#rows / HOT_KEYS; commit += 1)
+      await writer.write(this.#hotBatch(type, commit));
+    await writer.close();
+    return url;
+  }
+
+  #hotUrl(type: string): string {
+    return `memory:hot-${type}-${this.#rows}`;
+  }
+
+  #hotBatch(type: 'put' | 'merge', commit: number): Operation[] {
+    const value = keyOf(commit).subarray(-4);
+    const hot = Array.from({ length: HOT_KEYS }, (_, row): Operation => ({ type, key: keyOf(row), value }));
+    return [...hot, this.#put(this.#rows - 1)];
+  }
+
   #put(row: number): Operation {
     return { type: 'put', key: keyOf(row), value: valueOf(this.#random) };
   }
@@ -119,6 +155,11 @@ export class Stores {
     }
     return timestamp;
   }
+}
+
+/** Returns how many runs the delta of a store has. */
+export async function runsOf(store: Store): Promise<number> {
+  return (await store.stats()).shards[0]?.families[0]?.delta.runs ?? 0;
 }
 
 /** Scans, and throws unless there are so many rows. */

@@ -21,6 +21,9 @@ import type { GatheredRows } from './gathered-rows.ts';
 import { expiredUpTo, type ReadTime } from './read-time.ts';
 import { ShardCursor, type ShardRange } from './shard-cursor.ts';
 
+/** To choose, the merge looks at all its sources. Where that finds nothing again and again, ever more keys are resolved without it, up to so many. */
+const PAUSE_KEYS_MAX = 31;
+
 /** Rows out of several sources, on their way into a chunk: all scans use it in turns, for nothing is awaited meanwhile. */
 const chosen = new ChosenRows();
 
@@ -43,6 +46,9 @@ export class ScanLeg {
   /** The block that was last asked for that key, and the row there. */
   #bounded: Block | undefined;
   #boundedEnd = 0;
+  /** For how many keys the merge is not asked to choose, and for how many if it finds none the next time either. */
+  #pause = 0;
+  #nextPause = 0;
 
   /** Moves to the first row of `interval`, which is within that of `range`, or is blocked on the way. */
   constructor(range: ShardRange, interval: KeyInterval, floor: number) {
@@ -125,6 +131,11 @@ export class ScanLeg {
     rowsMax: number,
     bytesMax: number,
   ): void {
+    if (this.#pause > 0) {
+      this.#pause -= 1;
+      return;
+    }
+    const before = into.length;
     do {
       chosen.clear(rowsMax - into.length);
       cursor.chooseLone(chosen, asOf, this.#below, this.#above);
@@ -132,6 +143,8 @@ export class ScanLeg {
       this.step = cursor.step;
     } while (!chosen.hasRoom && into.length < rowsMax && into.bytes < bytesMax);
     chosen.release();
+    this.#pause = into.length > before ? 0 : this.#nextPause;
+    this.#nextPause = into.length > before ? 0 : Math.min(2 * this.#pause + 1, PAUSE_KEYS_MAX);
   }
 
   /** Returns where the rows of the block end that may be taken. */

@@ -14,6 +14,8 @@ import { MERGE } from '../row.ts';
 import type { Block } from './block.ts';
 
 const { ROW_NUMBERS } = ROW_TABLE;
+/** Versions that reach so far may well fill the block: its last row is looked at next. */
+const EDGE_STRIDE = 8;
 
 /** Returns the next row that has another key or is not newer than `asOf`; `block.rows` if there is none. */
 export function nextNeeded(block: Block, row: number, asOf: number): number {
@@ -38,7 +40,7 @@ function furthestVersion(block: Block, row: number, direction: 1 | -1, above: nu
   let within = 0;
   let beyond = direction === 1 ? block.rows - row : row + 1;
   for (let stride = 1; within + 1 < beyond; stride *= 2) {
-    const distance = Math.min(within + stride, (within + beyond) >>> 1);
+    const distance = stride === EDGE_STRIDE ? beyond - 1 : Math.min(within + stride, (within + beyond) >>> 1);
     const other = row + direction * distance;
     const timestamp = block.timestampAt(other);
     if (haveOneKey(block, row, other) && timestamp > above && timestamp <= upTo) within = distance;

@@ -74,6 +74,11 @@ export class BlockReader {
     return this.keep(ordinal, this.#whole, 0);
   }
 
+  /** Tells whether {@link resident} would return a block, without using it. */
+  isResident(ordinal: number): boolean {
+    return this.#whole !== undefined || this.isCached(ordinal);
+  }
+
   /** Returns a block, loading it through the cache if there is one. */
   async load(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
     if (this.#whole !== undefined) return this.keep(ordinal, this.#whole, 0);

@@ -148,6 +148,18 @@ describe.each([false, true])('reverse=%s', (reverse) => {
     expect(source.reads.length).toBeLessThanOrEqual(1);
   });
 
+  it('those that are in memory are not gone through', async () => {
+    const { bytes } = encodeSst(deep, { blockBytes: 1024, codec: 'none' });
+    const cache = { cache: mapCache(), file: 0 };
+    const cached = await Sst.open(sourceOf(bytes), { size: bytes.length, readAheadBytesMax: 2 ** 20, cache });
+    await visited(cached.cursor(), NEVER, reverse);
+    for (const sst of [cached, Sst.openBytes(bytes)]) {
+      const cursor = sst.cursor();
+      await visited(cursor, 10_000, reverse);
+      expect(cursor.blocksRead).toBeLessThanOrEqual(4 * 4);
+    }
+  });
+
   it('what is passed over in a block is told', async () => {
     const { sst } = await opened(versions('a', 1000), 1_000_000);
     const cursor = new MergingCursor([sst.cursor()]);
