@@ -7,6 +7,7 @@
  */
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { systemClock } from '@clortho/base';
 import { compareKeys, isKey } from '../key.ts';
 import type { ObjectEntry } from '../object-store.ts';
 import { directoryPath, nameKind, segmentOf } from './blob-path.ts';
@@ -26,6 +27,8 @@ interface TreeEntry {
 }
 
 const STATS_AT_ONCE = 32;
+/** A name takes some microseconds, and a directory may have all files of a store. */
+const NAMES_PER_TURN = 1024;
 
 /** Yields the wanted blobs below `root` in key order. */
 export async function* walkBlobs(root: string, prefix: string, after: string): AsyncGenerator<ObjectEntry> {
@@ -60,7 +63,8 @@ async function readEntries(
   pieces: readonly string[],
 ): Promise<TreeEntry[]> {
   const entries: TreeEntry[] = [];
-  for (const name of await readNames(directory)) {
+  for (const [at, name] of (await readNames(directory)).entries()) {
+    if ((at + 1) % NAMES_PER_TURN === 0) await systemClock.sleep(0);
     const path = join(directory, name);
     const names = [...pieces, name];
     const kind = nameKind(name);

@@ -29,6 +29,9 @@ import { fileError, isSystemError } from './file-error.ts';
 import { NewFiles } from './new-files.ts';
 import { OpenFiles } from './open-files.ts';
 
+/** To begin a delete takes some microseconds of the event loop. */
+const DELETES_AT_ONCE = 256;
+
 /** Options of {@link fileObjectStore}. */
 export interface FileObjectStoreOptions {
   /** Make the directory on the first `put` if it is missing; `false` by default. */
@@ -151,9 +154,12 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
     delete: async (keys, signal) => {
       counters.deletes += 1;
       await run(root, signal, () => tree.checkRoot());
-      const paths = keys.map((key) => blobPath(root, key));
-      await Promise.all(paths.map((path) => run(path, signal, () => remove(path))));
-      for (const key of keys) openFiles.forget(key);
+      for (let from = 0; from < keys.length; from += DELETES_AT_ONCE) {
+        const some = keys.slice(from, from + DELETES_AT_ONCE);
+        const paths = some.map((key) => blobPath(root, key));
+        await Promise.all(paths.map((path) => run(path, signal, () => remove(path))));
+        for (const key of some) openFiles.forget(key);
+      }
     },
     async *list(prefix, after, signal) {
       counters.lists += 1;

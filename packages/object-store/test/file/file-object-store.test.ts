@@ -181,3 +181,13 @@ test('behaves as the store in memory does', async () => {
     { numRuns: 60 },
   );
 });
+
+test('more objects than one turn has time for are all listed, and all deleted', async () => {
+  const store = fileObjectStore(await temporaryDirectory());
+  const keys = Array.from({ length: 1100 }, (_, at) => `many/${10_000 + at}`);
+  await Promise.all(keys.map((key) => store.put(key, bytesOf('v'))));
+  expect(await keysOf(store)).toEqual(keys);
+  await store.delete(keys.slice(1));
+  expect(await keysOf(store)).toEqual(keys.slice(0, 1));
+  await store.close();
+});
