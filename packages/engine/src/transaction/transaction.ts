@@ -13,15 +13,8 @@ import { checkNames } from '../input/known-options.ts';
 import { checkOrder, keyIntervalOf, ownedRange } from '../input/range.ts';
 import type { FoundVersion, Reader } from '../read/reader.ts';
 import type { StoreView } from '../view/store-view.ts';
-import {
-  ABSENT,
-  type Effect,
-  PendingWrites,
-  UNTOUCHED,
-  valueAfter,
-  type WritesWithin,
-  type WrittenKey,
-} from './pending-writes.ts';
+import { ABSENT, type Effect, UNTOUCHED, type WritesWithin, type WrittenKey } from './family-writes.ts';
+import { PendingWrites, valueAfter } from './pending-writes.ts';
 import { RangeRead, ReadSet } from './read-set.ts';
 
 /** Options of a read in a transaction. */

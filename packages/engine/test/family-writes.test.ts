@@ -1,0 +1,52 @@
+/** The writes of a transaction, against a list of all of them. */
+import { keyInterval } from '@clortho/base';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { ABSENT, type Effect, FamilyWrites, UNTOUCHED } from '../src/transaction/family-writes.ts';
+
+/** All keys of up to two of these bytes, in their order. */
+const BYTES = [0, 0x7f, 0x80, 0xff];
+const KEYS = [[], ...BYTES.flatMap((first) => [[first], ...BYTES.map((second) => [first, second])])].map(
+  (key) => Uint8Array.from(key),
+);
+const keyAt = (at: number): Uint8Array => KEYS[at] as Uint8Array;
+
+it('have the effect of the last one on every key, and later ones do not change what was asked for', () => {
+  const place = fc.nat(KEYS.length - 1);
+  const call = fc.record({
+    type: fc.constantFrom('set', 'set', 'setOften', 'deleteRange', 'deleteRange', 'within', 'withinToEnd'),
+    ends: fc.tuple(place, place),
+  });
+  fc.assert(
+    fc.property(fc.array(call, { maxLength: 40, size: 'max' }), (calls) => {
+      const writes = new FamilyWrites();
+      const model: Effect[] = KEYS.map(() => UNTOUCHED);
+      const checks: (() => void)[] = [];
+      for (const [number, { type, ends }] of calls.entries()) {
+        const [from, to] = [Math.min(...ends), Math.max(...ends)];
+        if (type === 'deleteRange') {
+          writes.deleteRange(keyAt(from), keyAt(to));
+          model.fill(ABSENT, from, to);
+        } else if (type === 'set' || type === 'setOften') {
+          const effect: Effect = { kind: 'value', value: Uint8Array.of(number) };
+          for (let left = type === 'set' ? 1 : 1100; left > 0; left -= 1) writes.set(keyAt(ends[0]), effect);
+          model[ends[0]] = effect;
+        } else {
+          const end = type === 'within' ? to : undefined;
+          const { keys, covers } = writes.within(
+            keyInterval(keyAt(from), end === undefined ? end : keyAt(end)),
+          );
+          const then = KEYS.map((key, at) => ({ key, effect: model[at] as Effect })).slice(from, end);
+          checks.push(() => {
+            expect(keys).toMatchObject(then.filter(({ effect }) => effect.kind === 'value'));
+            for (const { key, effect } of then)
+              if (effect.kind !== 'value') expect(covers(key)).toBe(effect === ABSENT);
+          });
+        }
+        expect(KEYS.map((key) => writes.effectOn(key))).toEqual(model);
+      }
+      for (const check of checks) check();
+    }),
+    { numRuns: 200 },
+  );
+});
