@@ -455,6 +455,31 @@ describe('a snapshot', () => {
       expect(decodePins(value, key)).toMatchObject({ ended: true, pins: [] });
   });
 
+  it('shares writes of the register with others that are taken and closed at the same time', async () => {
+    const backends = newBackends();
+    let held = 0;
+    let writes = 0;
+    const registers = hookedRegisters(backends.registers, async (call, [key = ''], when) => {
+      if (call !== 'swap' || when !== 'after' || !key.startsWith('pins/')) return;
+      writes += 1;
+      const [register] = await backends.registers.read([key]);
+      held = decodePins(register?.value as Uint8Array, key).pins.length;
+      await systemClock.sleep(5);
+    });
+    await using store = await open('memory:', { ...quiet, ...backends, registers });
+    let taken = 0;
+    const take = async (): Promise<Snapshot> => {
+      const snapshot = await store.snapshot();
+      taken += 1;
+      expect(held).toBeGreaterThanOrEqual(taken);
+      return snapshot;
+    };
+    const snapshots = await Promise.all(Array.from({ length: 100 }, take));
+    await Promise.all(snapshots.map((snapshot) => snapshot.close()));
+    expect(held).toBe(0);
+    expect(writes).toBeLessThan(100);
+  });
+
   it('never sees half a batch, whenever it is taken', async () => {
     const options = { ...quiet, ...newBackends(), shards: 2 };
     const [reader, writer] = [await open('memory:', options), await open('memory:', options)];

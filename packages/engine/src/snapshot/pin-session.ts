@@ -41,6 +41,8 @@ export class PinSession {
   /** How often another session was faster. */
   #losses = 0;
   readonly #inOrder = limiter(1);
+  /** The write that has not begun: it will have all changes that are made until then. */
+  #nextWrite: Promise<void> | undefined;
   readonly #pins = new Map<string, Pin>();
   #holds = 0;
   #heldSinceMs = 0;
@@ -173,6 +175,7 @@ export class PinSession {
     this.#stop?.abort();
     this.#pins.clear();
     // After a first write that is under way: what it held is let go, and no pin comes after it.
+    this.#nextWrite = undefined;
     await this.#inOrder.run(async () => {
       const isWritten = this.#key !== '' && this.#lost === undefined;
       // Out of reach or in registers that are gone, it ends by itself when its lease has run out; an observer may have ended it already.
@@ -200,9 +203,13 @@ export class PinSession {
     });
   }
 
-  /** Writes the register after the writes before; an unknown outcome is settled by reading it back. */
-  #write(ended = false): Promise<void> {
-    return this.#inOrder.run(() => this.#writeNow(ended));
+  /** Writes the register after the write under way, once for all who ask meanwhile; an unknown outcome is settled by reading it back. */
+  #write(): Promise<void> {
+    this.#nextWrite ??= this.#inOrder.run(() => {
+      this.#nextWrite = undefined;
+      return this.#writeNow(false);
+    });
+    return this.#nextWrite;
   }
 
   async #writeNow(ended: boolean): Promise<void> {
