@@ -42,6 +42,7 @@ export {
   LOG_DEFAULTS,
   type LogOptions,
 } from './strategy/options.ts';
+export { disjointChains } from './strategy/overlap.ts';
 export {
   type CompactionState,
   type DropPlan,

@@ -14,7 +14,7 @@ export { type CountByOptions, type Counts, countBy } from './collector/count-by.
 export { type Distinct, type DistinctOptions, distinct } from './collector/distinct.ts';
 export { type MinMax, minMax } from './collector/min-max.ts';
 export type { BlockCursor } from './cursor/block-cursor.ts';
-export { MergingCursor } from './cursor/merging-cursor.ts';
+export { MergingCursor, type Turn } from './cursor/merging-cursor.ts';
 export { ShownRow } from './cursor/shown-row.ts';
 export type { FilterOptions } from './filter/filter.ts';
 export type { FilterFacts } from './inspect/filter-facts.ts';

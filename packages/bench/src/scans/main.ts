@@ -111,7 +111,7 @@ async function hotKeys(random: Random, rows: number, rounds: number): Promise<Fi
   ] as const) {
     const scenes = await new Stores(random, rows).hot(type, new Stores(random, Math.ceil(rows / FEWER)));
     const runs = await Promise.all(scenes.map(({ store }) => runsOf(store)));
-    if (runs[0] !== runs[1]) throw new Error(`the stores differ in more than versions: runs=${runs}`);
+    if (runs[0] !== runs[1]) throw new Error(`the stores differ in more than versions: runs=${runs.join()}`);
     for (const reverse of [false, true]) {
       const calls = scenes.map(
         (scene) => () => scanExactly(scene, { lt: keyOf(HOT_KEYS), reverse }, HOT_KEYS),

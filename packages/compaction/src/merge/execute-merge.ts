@@ -78,14 +78,23 @@ export async function executeMerge(
   };
   const outputs = new MergeOutputs(job, rules, { ...job.writer, collectors, memory, spare }, rangeDeletes);
   const run = new MergeRun(job, io, options, spare);
+  let sliceStart = clock.monotonic();
+  const pause = async (): Promise<void> => {
+    await clock.sleep(0);
+    sliceStart = clock.monotonic();
+  };
+  const turn = (): Promise<void> | undefined =>
+    clock.monotonic() - sliceStart < sliceMs ? undefined : pause();
   const rows: MergeSteps =
     PlainSteps.begin(job, chains, outputs, readAheadBytes) ??
     new RowSteps(
-      new MergingCursor(chains.map((chain) => new InputCursor(chain, readAheadBytes, memory))),
+      new MergingCursor(
+        chains.map((chain) => new InputCursor(chain, readAheadBytes, memory)),
+        turn,
+      ),
       outputs,
     );
   try {
-    let sliceStart = clock.monotonic();
     let reported = Number.NEGATIVE_INFINITY;
     while (!rows.isAtEnd) {
       const step = rows.advance();
@@ -96,9 +105,8 @@ export async function executeMerge(
         run.report(rows.read);
         reported = sliceStart;
       }
-      await clock.sleep(0, signal);
+      await pause();
       throwIfAborted(signal);
-      sliceStart = clock.monotonic();
     }
     for (const output of outputs.finish()) await run.emit(output);
     await run.settle();

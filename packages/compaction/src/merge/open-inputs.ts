@@ -2,7 +2,7 @@
 import { compareBytes, EMPTY_BYTES } from '@clortho/base';
 import { type RangeDelete, Sst } from '@clortho/sst';
 import type { CompactionFile } from '../strategy/compaction-file.ts';
-import { compareUppers, isAtOrBelow } from '../strategy/overlap.ts';
+import { compareUppers, disjointChains } from '../strategy/overlap.ts';
 import { compareFiles } from '../strategy/runs.ts';
 import { clipRangeDeletes, type KeyRange } from '../versions/clip-range-deletes.ts';
 import type { Input, OpenInput } from './input-cursor.ts';
@@ -43,7 +43,7 @@ export async function openInputs(
   const parts = [...plan.inputs]
     .sort(compareFiles)
     .map((file) => ({ file, range: intersect(file, plan.range ?? EVERYTHING) }));
-  const disjoint = disjointChains(parts);
+  const disjoint = disjointChains(parts, ({ range }) => range);
   const readAheadBytes = given ?? readAheadOf(disjoint.length);
   const rangeDeletes: RangeDelete[] = [];
   const inputOf = async ({ file, range }: Part): Promise<Input> => {
@@ -93,15 +93,4 @@ function intersect(left: KeyRange, right: KeyRange): KeyRange {
     lower: compareBytes(left.lower, right.lower) < 0 ? right.lower : left.lower,
     upper: compareUppers(left.upper, right.upper) < 0 ? left.upper : right.upper,
   };
-}
-
-/** Splits files in order of their lower bounds into as few chains of disjoint ones as first-fit finds. */
-function disjointChains(parts: readonly Part[]): Part[][] {
-  const chains: Part[][] = [];
-  for (const part of parts) {
-    const fitting = chains.find((chain) => isAtOrBelow(chain.at(-1)?.range.upper, part.range.lower));
-    if (fitting === undefined) chains.push([part]);
-    else fitting.push(part);
-  }
-  return chains;
 }

@@ -38,13 +38,19 @@ export function logStrategy(options: Partial<LogOptions> = {}): Strategy {
       'CLORTHO_INVALID',
       `a level has at least two runs: levelRuns=${settings.levelRuns}`,
     );
-  return (state) => pickExpired(state, settings) ?? pickWindow(state, settings) ?? NOTHING;
+  return (state) => {
+    const runs = deltaRuns(state);
+    return pickExpired(state, runs, settings) ?? pickWindow(state, runs, settings) ?? NOTHING;
+  };
 }
 
-function pickExpired(state: CompactionState, options: LogOptions): DropPlan | undefined {
+function pickExpired(
+  state: CompactionState,
+  runs: readonly Run[],
+  options: LogOptions,
+): DropPlan | undefined {
   const now = Math.min(state.upper, state.now ?? state.upper);
   const expired: CompactionFile[] = [];
-  const runs = deltaRuns(state);
   // A file that was split with its shard counts whole on both sides: nothing goes that would have stayed without the split.
   let bytes = bytesOf(runs);
   for (const run of runs) {
@@ -59,8 +65,9 @@ function pickExpired(state: CompactionState, options: LogOptions): DropPlan | un
   return { kind: 'drop', files: expired, reason: `${expired.length} log files are past their retention` };
 }
 
-function pickWindow(state: CompactionState, options: LogOptions): MergePlan | undefined {
-  for (const [start, runs] of windowsOf(deltaRuns(state), options.windowMicros)) {
+function pickWindow(state: CompactionState, all: readonly Run[], options: LogOptions): MergePlan | undefined {
+  for (const [start, runs] of windowsOf(all, options.windowMicros)) {
+    if (runs.length < 2) continue;
     const isClosed = start + options.windowMicros <= state.upper;
     const found = isClosed
       ? dueInClosed(runs, options)

@@ -47,6 +47,29 @@ export function overlappingOnly(files: readonly CompactionFile[]): CompactionFil
   return overlapping;
 }
 
+/**
+ * Returns things with ranges of keys in chains, within which they are disjoint and ascend. Each comes behind the one that ended first, if that
+ * ended before it begins: there are as many chains as ranges overlap in one place.
+ */
+export function disjointChains<T>(items: readonly T[], rangeOf: (item: T) => KeyRange): T[][] {
+  const placed = items.map((item) => ({ item, range: rangeOf(item), chain: undefined as T[] | undefined }));
+  const ends = [...placed].sort((left, right) => compareUppers(left.range.upper, right.range.upper));
+  const chains: T[][] = [];
+  let ended = 0;
+  for (const next of placed.sort((left, right) => compareBytes(left.range.lower, right.range.lower))) {
+    const { range, chain } = ends[ended] as typeof next;
+    if (chain !== undefined && isAtOrBelow(range.upper, next.range.lower)) {
+      ended += 1;
+      next.chain = chain;
+    } else {
+      next.chain = [];
+      chains.push(next.chain);
+    }
+    next.chain.push(next.item);
+  }
+  return chains;
+}
+
 /** Orders ranges by lower bound, then by upper bound. */
 export function compareBounds(left: KeyRange, right: KeyRange): number {
   return compareBytes(left.lower, right.lower) || compareUppers(left.upper, right.upper);

@@ -20,7 +20,8 @@ export interface Run {
 export function deltaRuns(state: CompactionState): Run[] {
   const busy = busyFiles(state);
   const byRun = new Map<number, CompactionFile[]>();
-  for (const file of filesOf(state, 'delta')) {
+  for (const file of state.files) {
+    if (file.tier !== 'delta') continue;
     const files = byRun.get(file.run);
     if (files === undefined) byRun.set(file.run, [file]);
     else files.push(file);
@@ -28,9 +29,10 @@ export function deltaRuns(state: CompactionState): Run[] {
   const runs = [...byRun].map(([run, files]) => ({
     run,
     level: greatest(files, 'level'),
-    files,
+    // Run by run: a log has thousands, and is asked after every commit.
+    files: files.length > 1 ? files.sort(compareFiles) : files,
     bytes: bytesOf(files),
-    isBusy: files.some((file) => busy.has(file.id)),
+    isBusy: busy.size > 0 && files.some((file) => busy.has(file.id)),
   }));
   return runs.sort((left, right) => left.run - right.run);
 }

@@ -166,6 +166,7 @@ async function runInWorker(
 ): Promise<MergeResult> {
   const { port1: port, port2 } = new MessageChannel();
   const failures = new Map<number, unknown>();
+  const inputs = new Map(job.plan.inputs.map((file) => [file.id, file]));
   let refuse: (error: unknown) => void;
   const refused = new Promise<never>((_, reject) => {
     refuse = reject;
@@ -179,7 +180,7 @@ async function runInWorker(
       }
       return;
     }
-    answer(message, job, io, signal, failures)
+    answer(message, inputs, io, signal, failures)
       .then((reply) => port.postMessage(reply, transfers(reply)))
       .catch(() => port.close());
   });
@@ -228,7 +229,7 @@ function transfers(reply: CallerMessage): ArrayBuffer[] {
 /** Carries out a call of the worker. The original error stays here, to be thrown if the merge fails of it. */
 async function answer(
   message: Exclude<WorkerMessage, { type: 'progress' }>,
-  job: MergeJob,
+  inputs: ReadonlyMap<string, CompactionFile>,
   io: MergeIo,
   signal: AbortSignal | undefined,
   failures: Map<number, unknown>,
@@ -243,7 +244,7 @@ async function answer(
         bytes: message.chunks.filter((chunk) => Array.isArray(spent) && spent.includes(chunk)),
       };
     }
-    const file = job.plan.inputs.find((input) => input.id === message.file);
+    const file = inputs.get(message.file);
     if (file === undefined) throw new ClorthoError('CLORTHO_INVALID', `not an input: file=${message.file}`);
     const bytes = await io.open(file).read(message.offset, message.length, signal);
     // A small Buffer is part of memory that others use.

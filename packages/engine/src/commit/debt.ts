@@ -74,7 +74,7 @@ function dueOfLog(delta: readonly FileEntry[], windowMicros: number): Due {
   const newest = Math.max(...windows.keys());
   const due = { runs: 0, bytes: 0 };
   for (const [window, files] of windows) {
-    const runs = runsOf(files).size;
+    const runs = files.length === 1 ? 1 : runsOf(files).size;
     if (runs < (window === newest ? LOG_DEFAULTS.levelZeroRuns : 2)) continue;
     due.runs += runs;
     for (const { bytes } of files) due.bytes += bytes;

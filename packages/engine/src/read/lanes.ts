@@ -9,7 +9,8 @@
  * - Only bounds are looked at. Files of one merge share no key, but the bounds of long keys are cut and may overlap: then they are
  *   in different lanes.
  */
-import { compareBytes, emptyArray } from '@clortho/base';
+import { emptyArray } from '@clortho/base';
+import { disjointChains } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import { isBelowUpper } from './file-bounds.ts';
 
@@ -49,28 +50,8 @@ function laneEnd(files: readonly FileEntry[], first: number): number {
   return end;
 }
 
-/** Puts every lane behind the one that ended first, if that ended before it begins: as many remain as overlap in one place. */
+/** Returns as many lanes as overlap in one place. */
 function joinedLanes(lanes: readonly Lane[]): Lane[] {
-  const joined: Lane[] = [];
-  const placeOf = new Map<Lane, Lane>();
-  const ends = lanes.map((lane) => ({ lane, last: lane.at(-1) as FileEntry }));
-  ends.sort((left, right) => compareUppers(left.last, right.last));
-  let ended = 0;
-  for (const lane of [...lanes].sort(([left], [right]) => compareBytes(left.lower, right.lower))) {
-    const { lane: before, last } = ends[ended] as (typeof ends)[number];
-    const place = isBelowUpper(last, lane[0].lower) ? undefined : placeOf.get(before);
-    if (place === undefined) joined.push(lane);
-    else {
-      ended += 1;
-      for (const file of lane) place.push(file);
-    }
-    placeOf.set(lane, place ?? lane);
-  }
-  return joined;
-}
-
-/** Orders files by their exclusive upper bounds; no bound is last. */
-function compareUppers({ upper: left }: FileEntry, { upper: right }: FileEntry): number {
-  if (left === undefined || right === undefined) return left === right ? 0 : left === undefined ? 1 : -1;
-  return compareBytes(left, right);
+  const rangeOf = (lane: Lane) => ({ lower: lane[0].lower, upper: lane.at(-1)?.upper });
+  return disjointChains(lanes, rangeOf).map((chain) => chain.flat() as Lane);
 }

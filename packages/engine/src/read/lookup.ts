@@ -8,14 +8,15 @@
  *
  * Invariants:
  * - A read at or above every commit of the shard never looks at History.
- * - A file is opened only if its key range, its times and then its filter allow the key.
+ * - A file is opened only if its key range and its times allow the key, and read only if its filter does.
+ * - With a file that has to be opened, as many others are opened as were asked before it: n runs take log n waits, and less than twice the requests.
  */
 import { abortable, EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
-import type { Tables } from '../view/tables.ts';
+import { OPENINGS_AHEAD_MAX, type Tables } from '../view/tables.ts';
 import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
 import type { KnownFolds } from './known-folds.ts';
 import { rangeDeletesOf } from './range-deletes.ts';
@@ -59,6 +60,8 @@ export class Lookup {
   /** The tier is sorted by lower bound: the search ends at the first one above the key. */
   #sorted = false;
   #tiersLeft = 0;
+  /** How many files it has asked. */
+  #asked = 0;
   #file: FileEntry | undefined;
   #opening: FileEntry | undefined;
   #opened: Sst | undefined;
@@ -98,6 +101,7 @@ export class Lookup {
     this.#next = 0;
     this.#sorted = false;
     this.#tiersLeft = 2;
+    this.#asked = 0;
   }
 
   /** Goes on until the versions are complete (ROW if there are any, else END) or a load is needed (BLOCKED). */
@@ -115,6 +119,7 @@ export class Lookup {
       }
       this.#opening = undefined;
       this.#opened = undefined;
+      this.#asked += 1;
       if (!sst.mayContain(this.#hash.low, this.#hash.high)) continue;
       this.#cursor = sst.cursor();
       this.#step = this.#cursor.seek(this.#key, this.#open().time.asOf);
@@ -123,9 +128,11 @@ export class Lookup {
 
   /** Loads what the last step was blocked on. Where it `isAlone` to want a block, it may take no more of it than its own rows. */
   async load(isAlone: boolean, signal?: AbortSignal): Promise<void> {
-    if (this.#opening !== undefined)
-      this.#opened = await abortable(this.#open().tables.open(this.#opening), signal);
-    else if (this.#cursor !== undefined)
+    if (this.#opening !== undefined) {
+      const opening = this.#open().tables.open(this.#opening);
+      this.#openAhead();
+      this.#opened = await abortable(opening, signal);
+    } else if (this.#cursor !== undefined)
       this.#step = await (isAlone ? this.#cursor.loadKey(signal) : this.#cursor.load(signal));
   }
 
@@ -158,6 +165,18 @@ export class Lookup {
   #open(): LookupTarget {
     if (this.#target === undefined) throw new TypeError('a lookup is started before it steps');
     return this.#target;
+  }
+
+  /** Has the next files of the tier opened: a key that was in none of so many is not likely to be in the next one. */
+  #openAhead(): void {
+    const { tables, time } = this.#open();
+    let left = this.#sorted ? 0 : Math.min(this.#asked, OPENINGS_AHEAD_MAX);
+    for (let at = this.#next; at < this.#tier.length && left > 0; at += 1) {
+      const file = this.#tier[at] as FileEntry;
+      if (!this.#mayHold(file, time)) continue;
+      tables.openAhead(file);
+      left -= 1;
+    }
   }
 
   #isSettled(): boolean {
@@ -201,7 +220,7 @@ export class Lookup {
       while (this.#next < this.#tier.length) {
         const file = this.#tier[this.#next++] as FileEntry;
         if (this.#sorted && !isFromLower(file, this.#key)) break;
-        if (file.rows > 0 && this.#mayHold(file, time)) return file;
+        if (this.#mayHold(file, time)) return file;
       }
       if (this.#tiersLeft === 0) return undefined;
       this.#tiersLeft -= 1;
@@ -223,7 +242,7 @@ export class Lookup {
   }
 
   #mayHold(file: FileEntry, time: ReadTime): boolean {
-    if (file.minTimestamp > this.#latest || isSuperseded(file, time.asOf)) return false;
+    if (file.rows === 0 || file.minTimestamp > this.#latest || isSuperseded(file, time.asOf)) return false;
     return holdsKey(file, this.#key);
   }
 }

@@ -89,6 +89,7 @@ export class Lookups<T> {
 
   #goOn(running: Running): Promise<void> | undefined {
     const { lookup, target, key } = running;
+    this.#turns.noteFiles((target as LookupTarget).files.delta.length);
     if (lookup.step() === BLOCKED) this.#blocked.push(running);
     else {
       const value = resolveLookup(lookup, target as LookupTarget, key, this.#use, this.#signal);

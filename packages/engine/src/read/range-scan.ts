@@ -328,6 +328,7 @@ export class RangeScan {
         this.#options,
         this.#rowsMax,
         this.#report,
+        this.#context.turns.look,
       );
       // What a pruned scan does not show may be there all the same.
       this.#shard = new ShardScan(range, this.#options.prune === undefined ? this.#context.gaps : undefined);

@@ -58,7 +58,7 @@ import type { ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
 import { checkedAsOf, checkHorizon, latestTime, nowOf, timeOf, truncated } from './time-of-read.ts';
-import { BYTES_PER_LOOK, type Turns } from './turns.ts';
+import { BYTES_PER_LOOK, FILES_PER_LOOK, type Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
 
 /** Where a reader gets its views from. */
@@ -258,8 +258,9 @@ export class Reader {
     const now = this.#nowOf(family);
     const pace = new Pace(clock, KEYS_PER_LOOK);
     for (const [index, key] of all.entries()) {
-      const found = this.#peekAt(stateOf(start.view, key), family, key, start.timestamp, now);
-      if (found === NOT_RESIDENT || pace.isDue(stepsOf(found)))
+      const state = stateOf(start.view, key);
+      const found = this.#peekAt(state, family, key, start.timestamp, now);
+      if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, filesOf(state, family))))
         return this.#loadMany(new KeyList(all), ownedRead(options), turns.goOn(all.length));
       values[index] = found;
     }
@@ -353,6 +354,7 @@ export class Reader {
   #peek(target: LookupTarget, key: Uint8Array, hash: Hash64): Peeked {
     const { known, turns } = this.#context;
     const writtenUpTo = known.writtenUpTo(target.files, hash);
+    turns.noteFiles(target.files.delta.length);
     const isPlain = target.time.latest && isSteady(target.family);
     let value: Peeked = isPlain ? this.#peekPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
     if (value === NOT_RESIDENT) value = this.#peekVersions(target, key, hash, writtenUpTo);
@@ -546,9 +548,9 @@ export class Reader {
   }
 }
 
-/** Returns for how many keys a value counts. */
-function stepsOf(value: OwnBytes | undefined): number {
-  return value !== undefined && value.length >= BYTES_PER_LOOK ? KEYS_PER_LOOK : 1;
+/** Returns for how many keys a value counts that was looked up among some files. */
+function stepsOf(value: OwnBytes | undefined, { delta }: FamilyFiles): number {
+  return (value?.length ?? 0) >= BYTES_PER_LOOK || delta.length >= FILES_PER_LOOK ? KEYS_PER_LOOK : 1;
 }
 
 /** Returns options for a call that looks at them only later, when their caller may have changed them. */

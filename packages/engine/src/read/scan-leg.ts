@@ -62,7 +62,7 @@ export class ScanLeg {
     const { inputs } = this.sources;
     const { start, end } = interval;
     this.#only = inputs.length === 1 ? inputs[0] : undefined;
-    const cursor = this.#only ?? new MergingCursor(inputs);
+    const cursor = this.#only ?? new MergingCursor(inputs, range.turn);
     this.cursor = cursor;
     if (range.reverse) this.step = end === undefined ? cursor.seekLast() : cursor.seekBefore(end);
     else

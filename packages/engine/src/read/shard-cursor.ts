@@ -24,6 +24,7 @@ import {
   type MayMatch,
   type SstCursor,
   type Statistics,
+  type Turn,
 } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import { CURSORS_AHEAD_MAX, type Tables } from '../view/tables.ts';
@@ -32,6 +33,9 @@ import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
 import { isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
+
+/** Files beyond so many are looked into only by their seeks, which take turns: the first look decodes an index. */
+const AT_ONCE_MAX = 32;
 
 const NO_FILES: readonly FileEntry[] = [];
 const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
@@ -46,6 +50,8 @@ export class ShardRange {
   readonly report: PruneReport;
   /** Skips files and blocks by their statistics. */
   readonly mayMatch: MayMatch | undefined;
+  /** Is asked between sources, where they are many. */
+  readonly turn?: Turn | undefined;
 
   /** See the fields. */
   constructor(
@@ -54,6 +60,7 @@ export class ShardRange {
     { reverse, prune }: Pick<ScanOptions, 'reverse' | 'prune'>,
     rowsWanted: number,
     report: PruneReport,
+    turn?: Turn,
   ) {
     this.target = target;
     this.interval = interval;
@@ -61,6 +68,7 @@ export class ShardRange {
     this.rowsWanted = rowsWanted;
     this.report = report;
     this.mayMatch = prune?.mayMatch;
+    this.turn = turn;
   }
 }
 
@@ -134,7 +142,7 @@ export class ShardCursor {
 
   #add(tables: Tables, lane: Readonly<Lane>): void {
     // A file that is open needs nobody to open it.
-    const sst = lane.length === 1 ? tables.get(lane[0]) : undefined;
+    const sst = lane.length === 1 && this.#inputs.length < AT_ONCE_MAX ? tables.get(lane[0]) : undefined;
     const input =
       sst === undefined
         ? new LevelCursor(tables, lane, this.#report, this.#mayMatch)

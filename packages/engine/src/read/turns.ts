@@ -11,6 +11,7 @@
  * The first call of a turn also finds out whether what is read was to be refreshed long ago.
  */
 import { type Clock, Rounds } from '@clortho/base';
+import type { Turn } from '@clortho/sst';
 
 /** How long calls go on without a turn. A commit takes about ten, one after the other. */
 const TURN_MS = 1;
@@ -18,6 +19,8 @@ const TURN_MS = 1;
 const KEYS_PER_LOOK = 32;
 /** … and after a value of so many bytes. */
 export const BYTES_PER_LOOK: number = 32 * 1024;
+/** A lookup among so many files takes as long as all those keys. */
+export const FILES_PER_LOOK = 256;
 
 /** A call that waits. */
 class Waiting {
@@ -33,6 +36,8 @@ class Waiting {
 
 /** See the module. */
 export class Turns {
+  /** As {@link Turns.goOn}, after work that may have taken long. */
+  readonly look: Turn = () => this.goOn(KEYS_PER_LOOK);
   readonly #clock: Clock;
   readonly #overdue: () => Promise<void> | undefined;
   /** Since the clock was read; from so many on, the next call looks. */
@@ -80,9 +85,12 @@ export class Turns {
 
   /** Counts a value that was copied. */
   noteValue(bytes: number): void {
-    if (bytes < BYTES_PER_LOOK) return;
-    this.#keys = KEYS_PER_LOOK;
-    this.#releasedKeys = 1;
+    if (bytes >= BYTES_PER_LOOK) this.#noteLong();
+  }
+
+  /** Counts a lookup that may ask every one of so many files. */
+  noteFiles(files: number): void {
+    if (files >= FILES_PER_LOOK) this.#noteLong();
   }
 
   /** As {@link Turns.wait}, for more keys of a call that has begun: what it reads is not refreshed any more. */
@@ -96,6 +104,11 @@ export class Turns {
     // Where one call waits, so do all that follow.
     this.#keys = isOver || this.#refreshed !== undefined ? KEYS_PER_LOOK : 0;
     return isOver ? this.#turn : undefined;
+  }
+
+  #noteLong(): void {
+    this.#keys = KEYS_PER_LOOK;
+    this.#releasedKeys = 1;
   }
 
   #behindOthers(keys: number): Promise<void> {

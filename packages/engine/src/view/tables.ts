@@ -24,6 +24,8 @@ const READ_AHEAD_BYTES_MAX = 1024 * 1024;
 export const CURSORS_AHEAD_MAX = 16;
 /** … or this part of the budget of blocks, if that is more. */
 const READ_AHEAD_FRACTION = 1 / 4;
+/** Files are opened ahead only while fewer than so many are being opened. */
+export const OPENINGS_AHEAD_MAX = 64;
 /** Fewer files are not searched for strays. */
 const SWEPT_FILES_MIN = 1024;
 
@@ -46,6 +48,8 @@ export class Tables {
   readonly #open: BlockCache<OpenFile>;
   readonly #numbers = new Map<string, number>();
   #nextNumber = 0;
+  /** The ids of the files that are being opened, and what they will weigh. */
+  readonly #opening = new Set<string>();
   #openingBytes = 0;
   #sweptAt = SWEPT_FILES_MIN;
 
@@ -151,12 +155,22 @@ export class Tables {
     if (known !== undefined) return known.sst();
     const load = async (): Promise<OpenFile> =>
       OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number)));
+    this.#opening.add(file.id);
     this.#openingBytes += tailWeightOf(file.tailBytes);
     try {
       return (await this.#open.load(number, load)).sst();
     } finally {
+      this.#opening.delete(file.id);
       this.#openingBytes -= tailWeightOf(file.tailBytes);
     }
+  }
+
+  /** Begins to open a file that may soon be asked for, if it pushes out no other and not many are being opened. */
+  openAhead(file: FileEntry): void {
+    if (this.#opening.size >= OPENINGS_AHEAD_MAX || this.#opening.has(file.id)) return;
+    if (this.#find(file) !== undefined || !this.hasRoomFor(file)) return;
+    // Whoever needs it asks again, and is told what is wrong with it.
+    this.open(file).catch(() => undefined);
   }
 
   /**

@@ -12,12 +12,13 @@
  * Invariants:
  * - Order: key ascending, timestamp descending, then earlier input first; backward moves give exactly the reverse.
  * - Forward moves follow `seekFirst` and `seek`, backward moves `seekLast` and `seekBefore`; to turn, seek.
+ * - Only a seek, and a new stem, take time for every input.
  * - Nothing is compared while an input is blocked: the order of its rows is not known.
  *
  * Most comparisons are of two numbers; see key-stem.ts. When the tree is built, a stem is found. A key without it is beyond all that
  * have it: infinity. When the winner is beyond, so is everyone, and the tree is built again with a new stem.
  */
-import { compareSlices, invariant } from '@clortho/base';
+import { compareSlices, invariant, throwIfAborted } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import type { ChosenRows } from '../block/chosen-rows.ts';
 import { BLOCKED, END, ROW, type RowCursor, type RowKind, type Step } from '../row.ts';
@@ -26,18 +27,34 @@ import { BlockLanes } from './block-lanes.ts';
 import { emptyCursor } from './empty-cursor.ts';
 import { KeyStem } from './key-stem.ts';
 
+/** Returns what to wait for if others are to run before more is done, else `undefined`. It never fails, and need not be waited for. */
+export type Turn = () => Promise<void> | undefined;
+
+type Seek = (input: RowCursor) => Step;
+
+/** A seek of an input may decode a block. */
+const SEEKS_PER_LOOK = 16;
+const LOADS_MAX = 64;
+
+const seekFirst: Seek = (input) => input.seekFirst();
+const seekLast: Seek = (input) => input.seekLast();
+
 /** Merges sorted cursors; see {@link RowCursor} for the moves. The inputs must not be moved by others meanwhile. */
 export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCursor {
   bytesPassed = 0;
   readonly #cursors: readonly Input[];
   /** Where each input stands. */
   readonly #steps: Step[];
-  /** The number of each input's key. */
+  /** The number of each input's key; infinity for one that has ended. */
   readonly #numbers: Float64Array;
   /** `tree[0]` is the winner, `tree[node]` the loser of that node; -1 while the tree is built. */
   readonly #tree: Int32Array;
   readonly #stem: KeyStem = new KeyStem();
+  readonly #turn: Turn | undefined;
   #lanes: BlockLanes | undefined;
+  /** The last seek, and the first input that has yet to make it. */
+  #seek: Seek = seekFirst;
+  #unsought: number;
   #forward = true;
   /** Whether the last move was blocked, and whether it has to build the tree anew. */
   #waiting = false;
@@ -45,10 +62,15 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   #source = 0;
   #current: Input;
 
-  /** Merges `inputs`, of which there may be none. They may stand anywhere: begin with a seek. */
-  constructor(inputs: readonly Input[]) {
+  /**
+   * Merges `inputs`, of which there may be none. They may stand anywhere: begin with a seek. Where they are many, `turn` is asked in between: if it
+   * says so, a seek is BLOCKED, and {@link load} goes on with it after the wait.
+   */
+  constructor(inputs: readonly Input[], turn?: Turn) {
     const cursors = inputs.length > 0 ? inputs : [emptyCursor as Input];
     this.#cursors = cursors;
+    this.#turn = turn;
+    this.#unsought = cursors.length;
     this.#steps = cursors.map(() => END);
     this.#numbers = new Float64Array(cursors.length);
     this.#tree = new Int32Array(cursors.length);
@@ -97,32 +119,19 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   }
 
   seekFirst(): Step {
-    this.#begin(true);
-    for (let input = 0; input < this.#cursors.length; input += 1)
-      this.#steps[input] = this.#at(input).seekFirst();
-    return this.#settle();
+    return this.#begin(true, seekFirst);
   }
 
   seekLast(): Step {
-    this.#begin(false);
-    for (let input = 0; input < this.#cursors.length; input += 1)
-      this.#steps[input] = this.#at(input).seekLast();
-    return this.#settle();
+    return this.#begin(false, seekLast);
   }
 
   seek(key: Uint8Array, timestamp?: number): Step {
-    this.#begin(true);
-    for (let input = 0; input < this.#cursors.length; input += 1) {
-      this.#steps[input] = this.#at(input).seek(key, timestamp);
-    }
-    return this.#settle();
+    return this.#begin(true, (input) => input.seek(key, timestamp));
   }
 
   seekBefore(key: Uint8Array): Step {
-    this.#begin(false);
-    for (let input = 0; input < this.#cursors.length; input += 1)
-      this.#steps[input] = this.#at(input).seekBefore(key);
-    return this.#settle();
+    return this.#begin(false, (input) => input.seekBefore(key));
   }
 
   next(asOf?: number): Step {
@@ -163,11 +172,13 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     const numbers = this.#numbers;
     const tree = this.#tree;
     const inputs = this.#cursors.length;
-    const lanes = this.#enterLanes(below);
+    this.#lanes ??= new BlockLanes(this.#cursors, this.#steps, numbers, this.#stem);
+    const lanes = this.#lanes;
+    lanes.begin(below);
     const { blocks, rows, limits } = lanes;
     let winner = this.#source;
-    let isShared = false;
     while (chosen.hasRoom) {
+      lanes.enter(winner);
       const row = rows[winner] as number;
       const number = numbers[winner] as number;
       if (row >= (limits[winner] as number) || number === Number.POSITIVE_INFINITY) break;
@@ -190,53 +201,74 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
       if (numbers[best] === number && lanes.compareKey(block, row, best) === 0) {
         rows[winner] = row;
         numbers[winner] = number;
-        isShared = true;
+        this.#unplay(winner);
         break;
       }
       chosen.add(block, row);
       winner = best;
     }
-    for (let input = 0; input < inputs; input += 1) {
-      const cursor = this.#at(input);
-      const row = rows[input] as number;
-      if (this.#steps[input] === ROW && cursor.row !== row) cursor.moveTo(row);
-    }
-    if (isShared) this.#playAll();
+    lanes.end();
     this.#show(tree[0] as number);
   }
 
-  /** Loads all inputs that are blocked, at the same time. If one fails, the others keep what they loaded. */
+  /** Ends a seek, and loads all inputs that are blocked, up to 64 at the same time. If one fails, the others keep what they loaded. */
   async load(signal?: AbortSignal): Promise<Step> {
-    const steps = this.#steps;
-    for (let blocked = this.#blockedInputs(); blocked.length > 0; blocked = this.#blockedInputs()) {
-      const results = await Promise.allSettled(
-        blocked.map(async (input) => {
-          steps[input] = await this.#at(input).load(signal);
-        }),
-      );
-      for (const result of results) if (result.status === 'rejected') throw result.reason;
+    while (this.#unsought < this.#cursors.length) {
+      await this.#turn?.();
+      throwIfAborted(signal);
+      this.#seekOn();
     }
+    const blocked = this.#blockedInputs();
+    const loaders = Array.from({ length: Math.min(blocked.length, LOADS_MAX) }, () =>
+      this.#loadEach(blocked, signal),
+    );
+    for (const result of await Promise.allSettled(loaders))
+      if (result.status === 'rejected') throw result.reason;
     return this.#settle();
   }
 
-  #begin(forward: boolean): void {
+  /** Takes inputs out of `blocked` and loads them, until there are none or one fails. */
+  async #loadEach(blocked: number[], signal: AbortSignal | undefined): Promise<void> {
+    const steps = this.#steps;
+    try {
+      for (let input = blocked.pop(); input !== undefined; input = blocked.pop()) {
+        while (steps[input] === BLOCKED) steps[input] = await this.#at(input).load(signal);
+        if (blocked.length > 0) await this.#turn?.();
+      }
+    } finally {
+      blocked.length = 0;
+    }
+  }
+
+  #begin(forward: boolean, seek: Seek): Step {
     this.#forward = forward;
     this.#rebuild = true;
+    this.#seek = seek;
+    this.#unsought = 0;
+    this.#seekOn();
+    return this.#settle();
+  }
+
+  /** Has inputs make the seek, until all have or others are to get their turn. */
+  #seekOn(): void {
+    while (this.#unsought < this.#cursors.length) {
+      this.#steps[this.#unsought] = this.#seek(this.#at(this.#unsought));
+      this.#unsought += 1;
+      if (this.#unsought % SEEKS_PER_LOOK === 0 && this.#turn?.() !== undefined) return;
+    }
   }
 
   /** Finds the winner after inputs moved. */
   #settle(): Step {
     const steps = this.#steps;
     if (this.#rebuild) {
-      for (let input = 0; input < steps.length; input += 1) {
-        if (steps[input] === BLOCKED) return this.#wait();
-      }
+      if (this.#unsought < steps.length || steps.includes(BLOCKED)) return this.#wait();
       this.#rebuild = false;
       this.#build();
     } else {
       const moved = this.#source;
       if (steps[moved] === BLOCKED) return this.#wait();
-      if (steps[moved] === ROW) this.#numbers[moved] = this.#numberOf(moved);
+      this.#numbers[moved] = steps[moved] === ROW ? this.#numberOf(moved) : Number.POSITIVE_INFINITY;
       this.#play(moved);
       const winner = this.#tree[0] as number;
       if (steps[winner] === ROW && !Number.isFinite(this.#numbers[winner])) this.#build();
@@ -266,7 +298,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
       const { keyBytes, keyStart, keyEnd } = this.#at(input);
       stem.add(keyBytes, keyStart, keyEnd);
     }
-    this.#numbers.fill(Number.NaN);
+    this.#numbers.fill(Number.POSITIVE_INFINITY);
     for (let input = 0; input < steps.length; input += 1) {
       if (steps[input] === ROW) this.#numbers[input] = this.#numberOf(input);
     }
@@ -295,6 +327,18 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     for (let node = (this.#cursors.length + input) >>> 1; node > 0; node >>>= 1)
       winner = this.#match(node, winner);
     this.#tree[0] = winner;
+  }
+
+  /** Takes back the last play of an input, which makes it the winner again: all that it let go on return to where their paths meet its own. */
+  #unplay(input: number): void {
+    const tree = this.#tree;
+    const inputs = this.#cursors.length;
+    while (tree[0] !== input) {
+      const other = tree[0] as number;
+      const node = commonNode(inputs + input, inputs + other);
+      tree[0] = tree[node] as number;
+      tree[node] = other;
+    }
   }
 
   /** Lets `challenger` meet the loser kept at a node: the better goes on, the other stays. */
@@ -342,32 +386,23 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     return this.#forward ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
   }
 
-  /** Returns the blocks that the inputs stand in. */
-  #enterLanes(this: MergingCursor<BlockCursor>, below: Uint8Array | undefined): BlockLanes {
-    const numbers = this.#numbers;
-    this.#lanes ??= new BlockLanes(numbers.length, this.#stem);
-    const lanes = this.#lanes;
-    for (let input = 0; input < numbers.length; input += 1) {
-      if (this.#steps[input] === ROW) {
-        lanes.enter(input, this.#at(input), Number.isFinite(numbers[input]), below);
-      } else {
-        // Behind all that have a row.
-        numbers[input] = Number.POSITIVE_INFINITY;
-        lanes.leave(input);
-      }
-    }
-    return lanes;
-  }
-
   #at(input: number): Input {
     return this.#cursors[input] as Input;
   }
 
+  /** Returns them the last one first. Once the tree is built, only the winner moves. */
   #blockedInputs(): number[] {
-    const blocked: number[] = [];
-    this.#steps.forEach((step, input) => {
-      if (step === BLOCKED) blocked.push(input);
-    });
-    return blocked;
+    const inputs = this.#rebuild ? [...this.#steps.keys()].reverse() : [this.#source];
+    return inputs.filter((input) => this.#steps[input] === BLOCKED);
   }
+}
+
+/** Returns the lowest node that two others are below. */
+function commonNode(left: number, right: number): number {
+  let [one, other] = [left, right];
+  while (one !== other) {
+    if (one > other) one >>>= 1;
+    else other >>>= 1;
+  }
+  return one;
 }

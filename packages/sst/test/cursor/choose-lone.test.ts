@@ -1,6 +1,6 @@
 import { compareBytes } from '@clortho/base';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Block } from '../../src/block/block.ts';
 import { ChosenRows } from '../../src/block/chosen-rows.ts';
 import { WorkMemory } from '../../src/block/work-memory.ts';
@@ -37,7 +37,7 @@ const tiesArbitrary: fc.Arbitrary<Row[]> = fc
       .sort(compareRows),
   );
 
-const inputsArbitrary = fc.array(fc.oneof(rowsArbitrary(40), tiesArbitrary), { minLength: 1, maxLength: 7 });
+const inputsArbitrary = fc.array(fc.oneof(rowsArbitrary(40), tiesArbitrary), { minLength: 1, maxLength: 12 });
 
 async function cursorOf(
   rows: readonly Row[],
@@ -66,6 +66,27 @@ function hasKeyOf(left: Row | undefined, right: Row | undefined): boolean {
 }
 
 describe('choosing rows that are alone of their keys', () => {
+  it('looks at few of many inputs', async () => {
+    const rows = (input: number): Row[] =>
+      [0, 1, 2].map((at) => ({
+        key: Uint8Array.of(input >> 1, at),
+        timestamp: input,
+        kind: PUT,
+        value: Uint8Array.of(at),
+      }));
+    const inputs = await Promise.all(
+      Array.from({ length: 256 }, (_, input) => cursorOf(rows(input), 4000, undefined, true)),
+    );
+    const cursor = new MergingCursor<SstCursor>(inputs);
+    cursor.seekFirst();
+    const looks = inputs.map((input) => vi.spyOn(input, 'block', 'get'));
+    const chosen = new ChosenRows();
+    chosen.clear();
+    cursor.chooseLone(chosen, undefined, undefined);
+    expect([chosen.length, cursor.source]).toEqual([0, 1]);
+    expect(looks.filter(({ mock }) => mock.calls.length > 0).length).toBeLessThan(20);
+  });
+
   it('gives rows that are next, alone, and wanted, and goes on behind them', async () => {
     let chosenRows = 0;
     let allRows = 0;

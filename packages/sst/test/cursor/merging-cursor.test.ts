@@ -108,6 +108,46 @@ describe('a merging cursor', () => {
     expect(cursor.source).toBe(0);
   });
 
+  it('of many inputs seeks a few in each turn, and loads 64 at a time', async () => {
+    let sought = 0;
+    const inputs = Array.from(
+      { length: 200 },
+      (_, n) => new ArrayCursor([row(n)], () => Math.sign(++sought)),
+    );
+    const soughtByTurn: number[] = [];
+    const loadsByTurn: number[] = [];
+    const cursor = new MergingCursor(inputs, async () => {
+      soughtByTurn.push(sought);
+      loadsByTurn.push(inputs.filter(({ loads }) => loads > 0).length);
+    });
+    expect(cursor.seekLast()).toBe(BLOCKED);
+    expect(await cursor.load()).toBe(ROW);
+    expect(cursor.source).toBe(199);
+    expect([...new Set(soughtByTurn)]).toEqual([
+      ...Array.from({ length: 12 }, (_, at) => 16 * (at + 1)),
+      200,
+    ]);
+    expect(loadsByTurn.find((loads) => loads > 0)).toBe(64);
+  });
+
+  it('of many inputs shows no row before all have sought, and gives up in between', async () => {
+    const inputs = Array.from({ length: 40 }, (_, n) => new ArrayCursor([row(39 - n)]));
+    const cursor = new MergingCursor(inputs, () => Promise.resolve());
+    expect([cursor.seekFirst(), cursor.next()]).toEqual([BLOCKED, BLOCKED]);
+    await expect(cursor.load(AbortSignal.abort())).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
+    expect(await cursor.load()).toBe(ROW);
+    expect(cursor.source).toBe(39);
+  });
+
+  it('of many inputs begins no more loads once one has failed', async () => {
+    const inputs = Array.from({ length: 200 }, (_, n) => new ArrayCursor([row(n)], () => 1));
+    (inputs[0] as ArrayCursor).load = () => Promise.reject(new Error('failed'));
+    const cursor = new MergingCursor(inputs);
+    cursor.seekFirst();
+    await expect(cursor.load()).rejects.toThrow('failed');
+    expect(inputs.filter(({ loads }) => loads > 0).length).toBeLessThan(100);
+  });
+
   it('stays where it was when a load fails, and goes on when it succeeds', async () => {
     const good = new ArrayCursor([row(0), row(2)], () => 1);
     const bad = new ArrayCursor([row(1)], () => 1);
