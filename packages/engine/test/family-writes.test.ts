@@ -3,6 +3,7 @@ import { keyInterval } from '@clortho/base';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ABSENT, type Effect, FamilyWrites, UNTOUCHED } from '../src/transaction/family-writes.ts';
+import { Ordered } from '../src/transaction/ordered.ts';
 
 /** All keys of up to two of these bytes, in their order. */
 const BYTES = [0, 0x7f, 0x80, 0xff];
@@ -14,7 +15,7 @@ const keyAt = (at: number): Uint8Array => KEYS[at] as Uint8Array;
 it('have the effect of the last one on every key, and later ones do not change what was asked for', () => {
   const place = fc.nat(KEYS.length - 1);
   const call = fc.record({
-    type: fc.constantFrom('set', 'set', 'setOften', 'deleteRange', 'deleteRange', 'within', 'withinToEnd'),
+    type: fc.constantFrom('set', 'set', 'set', 'deleteRange', 'deleteRange', 'within', 'withinToEnd'),
     ends: fc.tuple(place, place),
   });
   fc.assert(
@@ -27,9 +28,9 @@ it('have the effect of the last one on every key, and later ones do not change w
         if (type === 'deleteRange') {
           writes.deleteRange(keyAt(from), keyAt(to));
           model.fill(ABSENT, from, to);
-        } else if (type === 'set' || type === 'setOften') {
+        } else if (type === 'set') {
           const effect: Effect = { kind: 'value', value: Uint8Array.of(number) };
-          for (let left = type === 'set' ? 1 : 1100; left > 0; left -= 1) writes.set(keyAt(ends[0]), effect);
+          writes.set(keyAt(ends[0]), effect);
           model[ends[0]] = effect;
         } else {
           const end = type === 'within' ? to : undefined;
@@ -48,5 +49,39 @@ it('have the effect of the last one on every key, and later ones do not change w
       for (const check of checks) check();
     }),
     { numRuns: 200 },
+  );
+});
+
+it('stay in order over many pages', () => {
+  const textOf = (number: number): string => `${10_000 + number}`;
+  const place = fc.nat(4000);
+  const call = fc.tuple(
+    fc.constantFrom('set', 'set', 'delete'),
+    place,
+    fc.oneof(fc.nat(3), place),
+    fc.nat(2),
+  );
+  fc.assert(
+    fc.property(fc.array(call, { maxLength: 12, size: 'max' }), (calls) => {
+      const ordered = new Ordered<{ text: string; call: number }>();
+      const model = new Map<string, number>();
+      for (const [call, [type, from, count, gap]] of calls.entries()) {
+        if (type === 'delete') ordered.delete(textOf(from), textOf(from + count));
+        for (let at = from; at < from + count; at += type === 'set' ? gap + 1 : 1) {
+          if (type === 'set') ordered.set({ text: textOf(at), call });
+          if (type === 'set') model.set(textOf(at), call);
+          else model.delete(textOf(at));
+        }
+      }
+      const all = [...model.keys()].sort().map((text) => ({ text, call: model.get(text) }));
+      expect(JSON.stringify(ordered.within('', undefined))).toBe(JSON.stringify(all));
+      for (const [, from, count] of calls) {
+        const [low, high] = [textOf(from), textOf(from + count)];
+        expect(ordered.within(low, high)).toHaveLength(
+          all.filter(({ text }) => text >= low && text < high).length,
+        );
+        expect(ordered.floor(high)).toEqual(all.findLast(({ text }) => text <= high));
+      }
+    }),
   );
 });

@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
+import { temporaryDirectory } from './support/temporary-directory.ts';
 import { countTurns } from './support/turns.ts';
 
 const RUNS = 300;
@@ -63,11 +64,50 @@ describe('a first get', () => {
     },
   );
 
+  it('opens none ahead for the files that an earlier one has asked', async () => {
+    const { rounds, store } = await newReader();
+    await store.get(keyOf(11), { family });
+    rounds.length = 0;
+    await store.get(keyOf(200), { family, asOf: 1000 * (RUNS - 200) });
+    await store.close();
+    expect(sumOf(rounds)).toBe(2);
+  });
+
+  it('shares the files that may be opened ahead with all others', async () => {
+    const { rounds, store } = await newReader();
+    const ages = [0, 100, 200];
+    await Promise.all(ages.map((age) => store.get(keyOf(age + 90), { family, asOf: 1000 * (RUNS - age) })));
+    await store.close();
+    expect(Math.max(...rounds)).toBeLessThanOrEqual(64 + ages.length);
+  });
+
   it('opens nothing ahead that could not be kept', async () => {
     const { rounds, store } = await newReader({ tableBytes: 0 });
     await store.get(keyOf(11), { family });
     await store.close();
     expect(Math.max(...rounds)).toBe(1);
+  });
+
+  it('leaves no request behind a store that is closed; who waits for one is told so', async () => {
+    const signals: (AbortSignal | undefined)[] = [];
+    let requests = 0;
+    const objects = hookedObjects(backends.objects, async (_, key, signal) => {
+      if (!key.startsWith('sst/') || ++requests !== 3) return;
+      signals.push(signal);
+      await systemClock.sleep(10_000, signal);
+    });
+    // A disk takes its time to close.
+    const store = await open('memory:', {
+      ...options,
+      objects,
+      diskCache: { directory: await temporaryDirectory() },
+    });
+    await store.get(keyOf(1), { family });
+    const waiting = codeOf(() => store.get(keyOf(2), { family }));
+    await systemClock.sleep(5);
+    await store.close();
+    expect(signals.map((signal) => signal?.aborted)).toEqual([true]);
+    expect(await waiting).toBe('CLORTHO_CLOSED');
   });
 
   it('is not failed by a file that it does not need', async () => {

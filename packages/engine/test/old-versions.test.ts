@@ -53,7 +53,7 @@ it('a scan seldom looks for lone rows where there are none, and soon again where
   await using store = await open('memory:', { compaction: 'manual' });
   const puts = (length: number, value: string) =>
     Array.from({ length }, (_, at) => ({ type: 'put', key: `${10_000 + at}`, value }) as const);
-  const [older, newer] = [puts(4000, 'old'), puts(2000, 'new')];
+  const [older, newer] = [puts(4000, 'old'), puts(2100, 'new')];
   await store.write(older);
   await store.write(newer);
   const choose = vi.spyOn(MergingCursor.prototype as MergingCursor<BlockCursor>, 'chooseLone');

@@ -38,7 +38,6 @@ async function newRace() {
   const reader = await open('memory:', { ...options, objects, onEvent: (event) => events.push(event) });
   const close = () => Promise.all([writer.close(), reader.close()]).then(() => undefined);
   return {
-    clock,
     backends,
     options,
     writer,
@@ -105,14 +104,40 @@ describe('a refresh', () => {
     expect(text(await reader.get('k', { atLeast: 'latest' }))).toBe('v');
   });
 
+  it('that loses another checkpoint every time gives up', async () => {
+    await using scene = await newRace();
+    const { objects: inner } = scene.backends;
+    let turn: Promise<void> = Promise.resolve();
+    const lose = async (key: string): Promise<void> => {
+      const newest = (await objectKeys(inner, 'checkpoint')).at(-1);
+      while (key === newest && (await inner.head(key)) !== undefined) await scene.replaceFiles();
+    };
+    const objects = hookedObjects(inner, (_, key) => (turn = turn.then(() => lose(key))));
+    expect(await codeOf(() => open('memory:', { ...scene.options, objects }))).toBe('CLORTHO_UNAVAILABLE');
+  });
+
+  it('tells of heads that come damaged every time, each in another way', async () => {
+    await using scene = await newRace();
+    const inner = scene.backends.registers;
+    const read: typeof inner.read = async (keys) => {
+      await scene.writer.put('k', 'again');
+      const found = await inner.read(keys);
+      const flip = (byte: number, at: number): number => (at === 40 ? byte ^ 1 : byte);
+      return found.map((one) => (one?.key.endsWith('/head') ? { ...one, value: one.value.map(flip) } : one));
+    };
+    const registers = { ...hookedRegisters(inner, () => undefined), read };
+    expect(await codeOf(() => open('memory:', { ...scene.options, registers }))).toBe('CLORTHO_CORRUPT');
+  });
+
   it('tells of a checkpoint that is really lost, although the head moves on', async () => {
     await using scene = await newRace();
     const { objects, registers: inner } = scene.backends;
+    // It folds nothing, which would take that checkpoint.
+    await using mover = await open('memory:', { ...scene.options, tuning: { threads: 0, tailEdits: 64 } });
     await objects.delete(await objectKeys(objects, 'checkpoint'));
     const registers = hookedRegisters(inner, async (call, keys, when) => {
       if (call !== 'read' || when !== 'before' || !keys[0]?.endsWith('/head')) return;
-      await scene.clock.advance(1000);
-      await scene.writer.get('k', { asOf: scene.clock.now() });
+      await mover.put('k', 'again');
     });
     expect(await codeOf(() => open('memory:', { ...scene.options, registers }))).toBe('CLORTHO_CORRUPT');
   });

@@ -480,6 +480,42 @@ describe('a snapshot', () => {
     expect(writes).toBeLessThan(100);
   });
 
+  it('is not failed by the write of another that is closed at the same time', async () => {
+    const backends = newBackends();
+    let faults = 0;
+    const registers = hookedRegisters(backends.registers, (call, _, when) => {
+      if (call === 'swap' && when === 'before' && faults-- > 0)
+        throw new ClorthoError('CLORTHO_UNAVAILABLE', 'throttled');
+    });
+    await using store = await open('memory:', { ...quiet, ...backends, registers });
+    const snapshots = await Promise.all(Array.from({ length: 20 }, () => store.snapshot()));
+    faults = 1;
+    const closed = await Promise.allSettled(snapshots.map((snapshot) => snapshot.close()));
+    expect(closed.filter(({ status }) => status === 'rejected')).toHaveLength(1);
+    for await (const { key, value } of registers.list('pins/'))
+      expect(decodePins(value, key).pins).toEqual([]);
+  });
+
+  it('is not pinned by a write that waited since before its session was closed', async () => {
+    const [making, writing] = [newGate(), newGate()];
+    let isStalled = false;
+    const registers = hookedRegisters(memoryRegisterStore(), () => isStalled && writing.wait());
+    const session = new PinSession(registers, systemClock, seededRandom(1), 'session');
+    const pinned = codeOf(() =>
+      session.pin(() => making.wait().then(() => ({ pin: { id: 'pin', times: [] } }))),
+    );
+    await making.reached;
+    isStalled = true;
+    const renewed = session.renew();
+    await writing.reached;
+    const rest = [renewed, session.renew(), session.close()];
+    making.open();
+    await systemClock.sleep(1);
+    writing.open();
+    await Promise.all(rest);
+    expect(await pinned).toBe('CLORTHO_CLOSED');
+  });
+
   it('never sees half a batch, whenever it is taken', async () => {
     const options = { ...quiet, ...newBackends(), shards: 2 };
     const [reader, writer] = [await open('memory:', options), await open('memory:', options)];

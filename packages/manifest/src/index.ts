@@ -73,6 +73,13 @@ export {
   type ShardMap,
   shardPosition,
 } from './shard-map.ts';
-export { headKey, loadSegment, loadState, type ShardState, stateOfNewShard } from './shard-state.ts';
+export {
+  headKey,
+  loadSegment,
+  loadState,
+  type ShardState,
+  stateOfNewShard,
+  VanishedSegment,
+} from './shard-state.ts';
 export { SPLIT_KEY_BYTES_MAX, splitShard, type VersionedShardMap } from './split-shard.ts';
 export { swapHeads } from './swap-heads.ts';

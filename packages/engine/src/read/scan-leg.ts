@@ -21,7 +21,7 @@ import type { GatheredRows } from './gathered-rows.ts';
 import { expiredUpTo, type ReadTime } from './read-time.ts';
 import { ShardCursor, type ShardRange } from './shard-cursor.ts';
 
-/** To choose, the merge looks at all its sources. Where that finds nothing again and again, ever more keys are resolved without it, up to so many. */
+/** To choose takes about as long as to resolve a key. Where it finds nothing again and again, ever more keys are resolved without it, up to so many. */
 const PAUSE_KEYS_MAX = 31;
 
 /** Rows out of several sources, on their way into a chunk: all scans use it in turns, for nothing is awaited meanwhile. */

@@ -34,7 +34,7 @@ import { LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
 import { isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
 
-/** Files beyond so many are looked into only by their seeks, which take turns: the first look decodes an index. */
+/** Files beyond so many are first looked into by their seeks, which take turns: that decodes an index. */
 const AT_ONCE_MAX = 32;
 
 const NO_FILES: readonly FileEntry[] = [];
@@ -142,7 +142,8 @@ export class ShardCursor {
 
   #add(tables: Tables, lane: Readonly<Lane>): void {
     // A file that is open needs nobody to open it.
-    const sst = lane.length === 1 && this.#inputs.length < AT_ONCE_MAX ? tables.get(lane[0]) : undefined;
+    const isNear = lane.length === 1 && (this.#inputs.length < AT_ONCE_MAX || tables.isRead(lane[0]));
+    const sst = isNear ? tables.get(lane[0]) : undefined;
     const input =
       sst === undefined
         ? new LevelCursor(tables, lane, this.#report, this.#mayMatch)

@@ -205,7 +205,9 @@ export class PinSession {
 
   /** Writes the register after the write under way, once for all who ask meanwhile; an unknown outcome is settled by reading it back. */
   #write(): Promise<void> {
-    this.#nextWrite ??= this.#inOrder.run(() => {
+    // A failure is that of whoever asked first: the others ask again, and are fewer each time.
+    if (this.#nextWrite !== undefined) return this.#nextWrite.catch(() => this.#write());
+    this.#nextWrite = this.#inOrder.run(() => {
       this.#nextWrite = undefined;
       return this.#writeNow(false);
     });

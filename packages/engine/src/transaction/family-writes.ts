@@ -1,14 +1,13 @@
 /**
  * What the writes of a transaction make of the keys of one family.
  *
- *     keys       b     d           m         each with its effect; put in order only when an interval is asked for
+ *     keys       b     d           m         each with its effect
  *     deleted       [c ──── g)  [k ── p)     disjoint; the keys within were written later
  *
- * Invariants:
- * - Keys are compared as text of one character per byte, which has their order.
- * - No call goes through all that was written before it, but for copies of memory.
+ * Keys are compared as text of one character per byte, which has their order.
  */
 import type { KeyInterval } from '@clortho/base';
+import { type Entry, floorOf, Ordered } from './ordered.ts';
 
 /** What the writes so far make of a key. */
 export type Effect =
@@ -24,9 +23,8 @@ export const UNTOUCHED: Effect = { kind: 'untouched' };
 export const ABSENT: Effect = { kind: 'absent' };
 
 /** A key that was put, merged or deleted by itself, and what the writes made of it. */
-export interface WrittenKey {
+export interface WrittenKey extends Entry {
   readonly key: Uint8Array;
-  readonly text: string;
   readonly effect: Effect;
 }
 
@@ -38,89 +36,55 @@ export interface WritesWithin {
   covers(key: Uint8Array): boolean;
 }
 
-/** So many keys are put in their places one by one; for more, all are sorted. */
-const INSERTS_MAX = 1024;
+/** The keys from `text` to before `end`. */
+interface Range extends Entry {
+  readonly end: string;
+}
 
 /** See the module. */
 export class FamilyWrites {
-  readonly #byText = new Map<string, WrittenKey>();
-  #ordered: WrittenKey[] = [];
-  /** What was written since, the oldest first. */
-  #unordered: WrittenKey[] = [];
-  /** Where deleted ranges begin and end, in turns, ascending. */
-  readonly #bounds: string[] = [];
+  readonly #keys = new Ordered<WrittenKey>();
+  readonly #deleted = new Ordered<Range>();
 
   /** Notes the effect on a key, which must not change any more. */
   set(key: Uint8Array, effect: Effect): void {
-    const written = { key, text: textOf(key), effect };
-    this.#byText.set(written.text, written);
-    this.#unordered.push(written);
+    this.#keys.set({ text: textOf(key), key, effect });
   }
 
   /** Notes that `[start, end)` was deleted. */
   deleteRange(start: Uint8Array, end: Uint8Array): void {
     const [low, high] = [textOf(start), textOf(end)];
     if (low >= high) return;
-    this.#order();
-    const first = this.#keysBelow(low);
-    for (const { text } of this.#ordered.splice(first, this.#keysBelow(high) - first))
-      this.#byText.delete(text);
-    const bounds = this.#bounds;
-    const from = countWhile(bounds, (bound) => bound < low);
-    const to = countWhile(bounds, (bound) => bound <= high);
-    // An end that lies in a range, or touches one, gives way to that of the range.
-    bounds.splice(from, to - from, ...(from % 2 === 0 ? [low] : []), ...(to % 2 === 0 ? [high] : []));
+    this.#keys.delete(low, high);
+    const [first, last] = [this.#deleted.floor(low), this.#deleted.floor(high)];
+    const joined = { text: covers(first, low) ? first.text : low, end: covers(last, high) ? last.end : high };
+    this.#deleted.delete(joined.text, joined.end);
+    this.#deleted.set(joined);
   }
 
   /** Returns what the writes make of a key. */
   effectOn(key: Uint8Array): Effect {
     const text = textOf(key);
-    return this.#byText.get(text)?.effect ?? (isCovered(this.#bounds, text) ? ABSENT : UNTOUCHED);
+    const written = this.#keys.floor(text);
+    if (written?.text === text) return written.effect;
+    return covers(this.#deleted.floor(text), text) ? ABSENT : UNTOUCHED;
   }
 
   /** Returns what was written to an interval so far. */
   within({ start, end }: KeyInterval): WritesWithin {
-    this.#order();
     const [low, high] = [textOf(start), end && textOf(end)];
-    const keys = this.#ordered.slice(
-      this.#keysBelow(low),
-      high === undefined ? undefined : this.#keysBelow(high),
-    );
-    const from = countWhile(this.#bounds, (bound) => bound <= low);
-    const to = countWhile(this.#bounds, (bound) => high === undefined || bound < high);
-    const bounds = this.#bounds.slice(from - (from % 2), to);
-    return { keys, covers: (key) => bounds.length > 0 && isCovered(bounds, textOf(key)) };
-  }
-
-  #order(): void {
-    if (this.#unordered.length > INSERTS_MAX)
-      this.#ordered = [...this.#byText.values()].sort((left, right) => (left.text < right.text ? -1 : 1));
-    else
-      for (const written of this.#unordered) {
-        const at = this.#keysBelow(written.text);
-        this.#ordered.splice(at, this.#ordered[at]?.text === written.text ? 1 : 0, written);
-      }
-    this.#unordered = [];
-  }
-
-  #keysBelow(bound: string): number {
-    return countWhile(this.#ordered, ({ text }) => text < bound);
+    const deleted = this.#deleted.within(this.#deleted.floor(low)?.text ?? low, high);
+    const isDeleted = (text: string): boolean => covers(floorOf(deleted, text), text);
+    return {
+      keys: this.#keys.within(low, high),
+      covers: (key) => deleted.length > 0 && isDeleted(textOf(key)),
+    };
   }
 }
 
-function isCovered(bounds: readonly string[], text: string): boolean {
-  return countWhile(bounds, (bound) => bound <= text) % 2 === 1;
-}
-
-/** Returns for how many of the first items something holds that holds for no later one. */
-function countWhile<T>(items: readonly T[], holds: (item: T) => boolean): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (holds(items[middle] as T)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+/** Tells whether a range that does not begin above a text has it. */
+function covers(range: Range | undefined, text: string): range is Range {
+  return range !== undefined && text < range.end;
 }
 
 function textOf(key: Uint8Array): string {

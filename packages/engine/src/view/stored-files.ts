@@ -17,7 +17,7 @@
  * - An object that is gone surfaces as {@link VanishedFile}, so that a read can start over on a newer view; one that came
  *   back short as `CLORTHO_CORRUPT` naming it.
  */
-import { abortable, type Clock, ClorthoError, isClorthoError } from '@clortho/base';
+import { abortable, type Clock, ClorthoError, isClorthoError, shared } from '@clortho/base';
 import type { DiskCache, DiskCacheStats, FetchRange } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import type { ObjectStore } from '@clortho/object-store';
@@ -65,11 +65,17 @@ export class StoredFiles {
   readonly #toldLost = new Set<string>();
   /** Files that are being removed from disk: who wants them meanwhile waits, and finds nothing there. */
   readonly #leaving = new Map<string, Promise<void>>();
-  #isClosed = false;
+  readonly #close = new AbortController();
 
   /** Borrows the object store, and takes over the disk. */
   constructor(context: StoredFilesContext) {
     this.#context = context;
+    shared(this.#close.signal);
+  }
+
+  /** Aborts when nothing is fetched any more: for requests that nobody waits for. */
+  get closing(): AbortSignal {
+    return this.#close.signal;
   }
 
   /** Whether the object store is done with the bytes of a file once it has it. */
@@ -177,7 +183,7 @@ export class StoredFiles {
 
   /** Writes what waits for the disk, as far as that does not take long, and closes the cache on it. Nothing is fetched any more. */
   async close(clock: Clock): Promise<void> {
-    this.#isClosed = true;
+    this.#close.abort();
     const { disk } = this.#context;
     if (disk === undefined) return;
     const isSettled = await finishesWithin(clock, SETTLE_MS_MAX, disk.settled());
@@ -191,7 +197,7 @@ export class StoredFiles {
 
   async #get(id: string, offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array> {
     // The object store may be the caller's, and stay open.
-    if (this.#isClosed) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
+    if (this.#close.signal.aborted) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
     const { objects } = this.#context;
     let cause: unknown;
     try {

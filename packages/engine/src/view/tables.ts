@@ -7,7 +7,7 @@
  * - What is damaged is `CLORTHO_CORRUPT` naming the object; what is gone, or too short, is `stored-files.ts`'s to tell.
  */
 
-import { type Clock, copyBytes } from '@clortho/base';
+import { type Clock, ClorthoError, copyBytes, isClorthoError } from '@clortho/base';
 import { type BlockCache, blockCache } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
@@ -148,17 +148,26 @@ export class Tables {
    *
    * @throws {VanishedFile} if the object is gone; {@link ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`.
    */
-  async open(file: FileEntry): Promise<Sst> {
+  open(file: FileEntry): Promise<Sst> {
+    return this.#load(file, undefined);
+  }
+
+  async #load(file: FileEntry, closing: AbortSignal | undefined): Promise<Sst> {
     const number = this.#numberOf(file);
     // One that is there is read at once: it could be forgotten while anything is waited for.
     const known = this.#open.get(number);
     if (known !== undefined) return known.sst();
     const load = async (): Promise<OpenFile> =>
-      OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number)));
+      OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), closing));
     this.#opening.add(file.id);
     this.#openingBytes += tailWeightOf(file.tailBytes);
     try {
       return (await this.#open.load(number, load)).sst();
+    } catch (error) {
+      // No caller's signal comes so far.
+      throw isClorthoError(error, 'CLORTHO_ABORTED') && this.#context.files.closing.aborted
+        ? new ClorthoError('CLORTHO_CLOSED', 'the store is closed')
+        : error;
     } finally {
       this.#opening.delete(file.id);
       this.#openingBytes -= tailWeightOf(file.tailBytes);
@@ -170,7 +179,7 @@ export class Tables {
     if (this.#opening.size >= OPENINGS_AHEAD_MAX || this.#opening.has(file.id)) return;
     if (this.#find(file) !== undefined || !this.hasRoomFor(file)) return;
     // Whoever needs it asks again, and is told what is wrong with it.
-    this.open(file).catch(() => undefined);
+    this.#load(file, this.#context.files.closing).catch(() => undefined);
   }
 
   /**

@@ -22,6 +22,7 @@ import {
   type ShardMap,
   type ShardState,
   swapHeads,
+  VanishedSegment,
   type VersionedShardMap,
 } from '@clortho/manifest';
 import type { Register } from '@clortho/registers';
@@ -33,6 +34,13 @@ import { joinStates, type StoreView, stateOfShard } from './store-view.ts';
 class WentBack extends ClorthoError {
   constructor(facts: string) {
     super('CLORTHO_CORRUPT', `the registers went back, were they restored? open the store again: ${facts}`);
+  }
+}
+
+/** The shard was split since the map was read, or the store is damaged. */
+class SealedShard extends ClorthoError {
+  constructor(shard: number) {
+    super('CLORTHO_CORRUPT', `the shard map names a sealed shard: shard=${shard}`);
   }
 }
 
@@ -186,7 +194,7 @@ export class ViewKeeper {
 
 /**
  * Reads all heads and what they refer to. A checkpoint may be replaced and deleted between the two: heads that
- * moved on meanwhile are read again. Only what is found wrong twice, or with heads that stand still, is damage.
+ * moved on meanwhile are read again. What is gone or sealed is damage only if it is so twice, or while heads stand still.
  */
 async function readNewest(
   context: ManifestContext,
@@ -202,10 +210,7 @@ async function readNewest(
       const shards = await statesOf(context, store, map, registers, known, signal);
       const sealed = shards.find(({ head }) => head.state !== 'open');
       if (sealed === undefined) return { map, shards };
-      throw new ClorthoError(
-        'CLORTHO_CORRUPT',
-        `the shard map names a sealed shard: shard=${sealed.head.shard}`,
-      );
+      throw new SealedShard(sealed.head.shard);
     } catch (error) {
       if (error instanceof WentBack) throw error;
       if (!isClorthoError(error, 'CLORTHO_CORRUPT') || faults.includes(error.message)) throw error;
@@ -218,7 +223,8 @@ async function readNewest(
       const [highest, known] = [Math.max(...newest.shards), Math.max(...map.shards)];
       if (highest < known) throw new WentBack(`shards=${highest} known=${known}`);
       if (!haveMoved && newest.shards.join() === map.shards.join()) throw error;
-      if (faults.length > RESTARTS_MAX) throw outrun(error);
+      if (faults.length > RESTARTS_MAX)
+        throw error instanceof VanishedSegment || error instanceof SealedShard ? outrun(error) : error;
       map = newest;
     }
   }

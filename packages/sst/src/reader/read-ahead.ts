@@ -99,11 +99,11 @@ export class ReadAhead {
   }
 
   /**
-   * Tells whether a cursor is to leap from one block to another; then stretches begin to grow anew. Through the cache it leaps only to a block that is
-   * there, or over more than a stretch can have: less takes no longer than a request, and would be read ahead and not kept.
+   * Tells whether a cursor is to leap from one block to another; then stretches begin to grow anew. One that has found all in memory so far does, if that block is
+   * there as well. Else, through the cache, only over more than a stretch can have: less takes no longer than a request, and would be read ahead and not kept.
    */
   leaps(from: number, to: number): boolean {
-    if (this.#bytesFixed === 0 && this.#blocks.isResident(to)) return true;
+    if (this.#first === this.#end && this.#blocks.isResident(to)) return true;
     const index = this.#index;
     const bytes = index.offsetAt(Math.max(from, to)) - index.endAt(Math.min(from, to));
     if (this.#bytesFixed === 0 && bytes <= this.#blocks.readAheadBytesMax) return false;

@@ -160,6 +160,20 @@ describe.each([false, true])('reverse=%s', (reverse) => {
     }
   });
 
+  it('a stretch is not given up for a block that is in memory', async () => {
+    const rows = Array.from({ length: 100 }, (_, at) => versions(`key/${1000 + at}`, 600)).flat();
+    const { bytes } = encodeSst(rows, { blockBytes: 1024, codec: 'none' });
+    const source = sourceOf(bytes);
+    const cache = { cache: mapCache(), file: 0 };
+    const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: 65_536, cache });
+    const cursor = sst.cursor();
+    for (let at = 0; at < 100; at += 2)
+      await settled(cursor, cursor.seek(encodeUtf8(`key/${1000 + at}`), 300));
+    source.reads.length = 0;
+    await visited(sst.cursor(), 300, reverse);
+    expect(source.reads.length).toBeLessThan(50);
+  });
+
   it('what is passed over in a block is told', async () => {
     const { sst } = await opened(versions('a', 1000), 1_000_000);
     const cursor = new MergingCursor([sst.cursor()]);

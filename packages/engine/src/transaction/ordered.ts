@@ -1,0 +1,82 @@
+/**
+ * Entries in the order of their texts, in pages: to put one in its place moves no more than a page.
+ *
+ *     [ a c d ]  [ f k ]  [ m n p x ]
+ *
+ * Invariant: no page is empty, and no two entries have the same text.
+ */
+
+/** What is ordered. */
+export interface Entry {
+  readonly text: string;
+}
+
+/** A page with more is cut in two. */
+const PAGE_ENTRIES_MAX = 512;
+
+/** See the module. */
+export class Ordered<T extends Entry> {
+  readonly #pages: T[][] = [];
+
+  /** Returns the last entry that is not above a text. */
+  floor(text: string): T | undefined {
+    return floorOf(this.#pages[this.#pageOf(text)] ?? [], text);
+  }
+
+  /** Adds an entry, in the place of one with its text. */
+  set(entry: T): void {
+    const at = this.#pageOf(entry.text);
+    const page = this.#pages[at];
+    if (page === undefined) return void this.#pages.push([entry]);
+    const place = countBelow(page, entry.text);
+    page.splice(place, page[place]?.text === entry.text ? 1 : 0, entry);
+    if (page.length > PAGE_ENTRIES_MAX) this.#pages.splice(at + 1, 0, page.splice(PAGE_ENTRIES_MAX / 2));
+  }
+
+  /** Returns the entries in `[low, high)`, or from `low` on, in an array of their own. */
+  within(low: string, high: string | undefined): T[] {
+    const pages = this.#pages.slice(this.#pageOf(low), high === undefined ? high : this.#pageOf(high) + 1);
+    const entries: T[] = [];
+    for (const page of pages)
+      entries.push(...page.slice(countBelow(page, low), high === undefined ? high : countBelow(page, high)));
+    return entries;
+  }
+
+  /** Removes the entries in `[low, high)`; `low` is not above `high`. */
+  delete(low: string, high: string): void {
+    const first = this.#pageOf(low);
+    for (let at = Math.min(this.#pageOf(high), this.#pages.length - 1); at >= first; at -= 1) {
+      const page = this.#pages[at] as T[];
+      const from = countBelow(page, low);
+      page.splice(from, countBelow(page, high) - from);
+      if (page.length === 0) this.#pages.splice(at, 1);
+    }
+  }
+
+  /** Returns the last page that does not begin above a text, or the first one. */
+  #pageOf(text: string): number {
+    return Math.max(0, countWhile(this.#pages, (page) => (page[0] as T).text <= text) - 1);
+  }
+}
+
+/** Returns the last of ascending entries that is not above a text. */
+export function floorOf<T extends Entry>(entries: readonly T[], text: string): T | undefined {
+  const count = countWhile(entries, (entry) => entry.text <= text);
+  return count === 0 ? undefined : entries[count - 1];
+}
+
+function countBelow(entries: readonly Entry[], text: string): number {
+  return countWhile(entries, (entry) => entry.text < text);
+}
+
+/** Returns for how many of the first items something holds that holds for no later one. */
+function countWhile<T>(items: readonly T[], holds: (item: T) => boolean): number {
+  let low = 0;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (holds(items[middle] as T)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
