@@ -9,7 +9,7 @@
  * Invariants:
  * - A read at or above every commit of the shard never looks at History.
  * - A file is opened only if its key range and its times allow the key, and read only if its filter does.
- * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not: n runs take about log n waits.
+ * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
  */
 import { abortable, EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
