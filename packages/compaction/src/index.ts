@@ -41,6 +41,7 @@ export {
   type KvOptions,
   LOG_DEFAULTS,
   type LogOptions,
+  type MergeLimits,
 } from './strategy/options.ts';
 export { disjointChains } from './strategy/overlap.ts';
 export {

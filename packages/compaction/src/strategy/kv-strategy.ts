@@ -5,35 +5,40 @@
  * Order of decisions: what costs nothing (drops, moves), what keeps reads bounded (base when delta is half of it, then the
  * runs of delta), what keeps old reads bounded (History windows), what frees space that a row filter has let go, what is worth doing while
  * nobody writes.
+ *
+ * A backlog is merged with itself before all other merges: base would be written again for every part of it.
  */
 import { KV_DEFAULTS, type KvOptions } from './options.ts';
 import { pickAtRest } from './pick-at-rest.ts';
 import { pickBase, planWholeBase } from './pick-base.ts';
-import { pickDelta } from './pick-delta.ts';
+import { backlogOf, pickDelta, pickPass } from './pick-delta.ts';
 import { pickDrops } from './pick-drops.ts';
 import { pickFiltered } from './pick-filtered.ts';
 import { pickHistory } from './pick-history.ts';
 import { pickMoves } from './pick-moves.ts';
-import { type CompactionState, type DropPlan, NOTHING, type Strategy } from './plan.ts';
+import { type CompactionState, type DropPlan, type MergePlan, NOTHING, type Strategy } from './plan.ts';
 
 /** Returns the strategy of a `kv` family. */
 export function kvStrategy(options: Partial<KvOptions> = {}): Strategy {
   const settings = { ...KV_DEFAULTS, ...options };
-  return (state) =>
-    planDrops(state, settings) ??
-    pickMoves(state, settings) ??
-    pickBase(state, settings) ??
-    pickDelta(state, settings) ??
-    pickHistory(state, settings) ??
-    pickFiltered(state, settings) ??
-    pickAtRest(state, settings) ??
-    NOTHING;
+  const pickMerge = (state: CompactionState): MergePlan | undefined => {
+    const backlog = backlogOf(state, settings);
+    if (backlog !== undefined) return pickPass(state, settings, backlog) ?? pickDelta(state, settings);
+    return (
+      pickBase(state, settings) ??
+      pickDelta(state, settings) ??
+      pickHistory(state, settings) ??
+      pickFiltered(state, settings) ??
+      pickAtRest(state, settings)
+    );
+  };
+  return (state) => planDrops(state, settings) ?? pickMoves(state, settings) ?? pickMerge(state) ?? NOTHING;
 }
 
-/** Returns what {@link kvStrategy} does to keep the runs of delta few, and nothing else. */
+/** Returns what {@link kvStrategy} does to keep the runs of delta few, and nothing else; a backlog is left to that one. */
 export function deltaStrategy(options: Partial<KvOptions> = {}): Strategy {
   const settings = { ...KV_DEFAULTS, ...options };
-  return (state) => pickDelta(state, settings) ?? NOTHING;
+  return (state) => (backlogOf(state, settings) ? undefined : pickDelta(state, settings)) ?? NOTHING;
 }
 
 /**
@@ -43,12 +48,18 @@ export function deltaStrategy(options: Partial<KvOptions> = {}): Strategy {
  */
 export function manualStrategy(options: Partial<KvOptions> & { readonly full?: boolean } = {}): Strategy {
   const settings = { ...KV_DEFAULTS, ...options };
+  const { full = false } = options;
+  const pickMerge = (state: CompactionState): MergePlan | undefined => {
+    const backlog = backlogOf(state, settings);
+    if (backlog !== undefined) return pickPass(state, settings, backlog);
+    return (
+      planWholeBase(state, settings, full) ?? pickHistory(state, settings) ?? pickFiltered(state, settings)
+    );
+  };
   return (state) =>
     planDrops(state, settings) ??
-    (options.full === true ? undefined : pickMoves(state, settings)) ??
-    planWholeBase(state, settings, options.full ?? false) ??
-    pickHistory(state, settings) ??
-    pickFiltered(state, settings) ??
+    (full ? undefined : pickMoves(state, settings)) ??
+    pickMerge(state) ??
     NOTHING;
 }
 

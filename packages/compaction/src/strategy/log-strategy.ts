@@ -15,6 +15,7 @@
  */
 import { ClorthoError } from '@clortho/base';
 import { RANGE_DELETES_MAX } from '@clortho/sst';
+import { isBacklog, oldestPass } from './backlog.ts';
 import type { CompactionFile } from './compaction-file.ts';
 import { LOG_DEFAULTS, type LogOptions } from './options.ts';
 import { type CompactionState, type DropPlan, type MergePlan, NOTHING, type Strategy } from './plan.ts';
@@ -69,9 +70,9 @@ function pickWindow(state: CompactionState, all: readonly Run[], options: LogOpt
   for (const [start, runs] of windowsOf(all, options.windowMicros)) {
     if (runs.length < 2) continue;
     const isClosed = start + options.windowMicros <= state.upper;
-    const found = isClosed
-      ? dueInClosed(runs, options)
-      : (dueOfCommits(runs, options) ?? dueOfMany(runs, options));
+    const found =
+      dueOfBacklog(runs, options) ??
+      (isClosed ? dueInClosed(runs, options) : (dueOfCommits(runs, options) ?? dueOfMany(runs, options)));
     if (found === undefined) continue;
     const { level } = found;
     const due = oldestUpToBytes(found.runs, mergeBytesMax(options));
@@ -94,6 +95,14 @@ function pickWindow(state: CompactionState, all: readonly Run[], options: LogOpt
 interface Concatenation {
   readonly runs: readonly Run[];
   readonly level: number;
+}
+
+/** Returns the oldest runs straight from commits, where those are too many for one merge. */
+function dueOfBacklog(runs: readonly Run[], options: LogOptions): Concatenation | undefined {
+  const stretch = stretchesOf(runs, ({ level }) => level === 0).find(({ neighbours }) =>
+    isBacklog(neighbours, options),
+  );
+  return stretch && { runs: oldestPass(stretch.neighbours, options), level: LEVEL_EARLY };
 }
 
 /** Returns what is due in a closed window: all becomes final, but for runs that were merged twice and are large already. */

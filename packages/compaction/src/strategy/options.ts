@@ -1,7 +1,15 @@
 /** What a family may tune, and the defaults. */
 
+/** How large merges may be. */
+export interface MergeLimits {
+  /** Merges within delta and within History take about this much. Infinite by default, 1 GiB in a log. */
+  readonly inputBytesMax: number;
+  /** A merge of runs holds about this much of them in memory, up to 2 MiB of each; more runs are merged in passes. 64 MiB by default. */
+  readonly openBytesMax: number;
+}
+
 /** Options of the strategies for `kv` families. */
-export interface KvOptions {
+export interface KvOptions extends MergeLimits {
   /** So many delta runs are left as they are; of more, the newest are merged with each other. */
   readonly deltaRuns: number;
   /** More delta runs than this go into base, whatever their size: merges within delta do not keep up. */
@@ -18,8 +26,6 @@ export interface KvOptions {
   readonly restBytesPerSecond: number;
   /** The least width of a History window. */
   readonly windowMicros: number;
-  /** Merges within delta and within History take about this much. Infinite by default. */
-  readonly inputBytesMax: number;
   /** A larger file of History is not merged again: the versions of one key have filled it, and no merge can cut those apart. */
   readonly historyFileBytesMax: number;
   /** Merges into base take about this much; a larger one is cut in keys (see `MergePlan.range`). */
@@ -40,6 +46,7 @@ export interface KvOptions {
 export const CONTENT_RUNS_EXTRA = 3;
 
 const HOUR_MICROS = 3_600_000_000;
+const OPEN_BYTES_MAX = 64 * 1024 * 1024;
 
 /** The defaults of {@link KvOptions}. */
 export const KV_DEFAULTS: KvOptions = {
@@ -52,6 +59,7 @@ export const KV_DEFAULTS: KvOptions = {
   restBytesPerSecond: 32 * 1024 * 1024,
   windowMicros: HOUR_MICROS,
   inputBytesMax: Number.POSITIVE_INFINITY,
+  openBytesMax: OPEN_BYTES_MAX,
   historyFileBytesMax: 40 * 1024 * 1024,
   partBytesMax: 256 * 1024 * 1024,
   ttlMicros: undefined,
@@ -62,7 +70,7 @@ export const KV_DEFAULTS: KvOptions = {
 };
 
 /** Options of the strategy for `log` families. */
-export interface LogOptions {
+export interface LogOptions extends MergeLimits {
   /** The width of an arrival window. */
   readonly windowMicros: number;
   /** So many runs straight from commits are concatenated before their window closes. */
@@ -73,8 +81,6 @@ export interface LogOptions {
   readonly retentionMicros: number;
   /** The oldest runs go while all files that the strategy is shown are larger. */
   readonly bytesMax: number;
-  /** A concatenation takes about this much. */
-  readonly inputBytesMax: number;
 }
 
 /** The defaults of {@link LogOptions}: windows of an hour, kept for ever. */
@@ -85,4 +91,5 @@ export const LOG_DEFAULTS: LogOptions = {
   retentionMicros: Number.POSITIVE_INFINITY,
   bytesMax: Number.POSITIVE_INFINITY,
   inputBytesMax: 1024 * 1024 * 1024,
+  openBytesMax: OPEN_BYTES_MAX,
 };

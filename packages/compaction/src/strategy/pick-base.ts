@@ -43,7 +43,7 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   const stored = all.filter((run) => !isContent(run));
   const staying = stored.filter((run) => !isGoing(state, run));
   const count = staying.length + Math.min(1, stored.length - staying.length);
-  const areTooMany = count > options.deltaRunsMax && !isBacklog(state, options, all);
+  const areTooMany = count > options.deltaRunsMax && !areLight(state, options, all);
   const isSmall = bytesOf(runs) < options.baseBytesMin && unresolvedIn(runs) < options.baseUnresolvedMin;
   const hasDeletes = runs.some(({ files }) => files.some((file) => mergedDeletes(file) > 0));
   if (runs.length === 0 || (!areTooMany && isSmall && !hasDeletes)) return undefined;
@@ -70,7 +70,7 @@ function unresolvedIn(runs: readonly Run[]): number {
 }
 
 /** Tells whether many runs come to so little that they are merged with each other first: base would be written again for nothing. */
-function isBacklog(state: CompactionState, options: KvOptions, runs: readonly Run[]): boolean {
+function areLight(state: CompactionState, options: KvOptions, runs: readonly Run[]): boolean {
   const bytes = runs.reduce((sum, run) => sum + run.bytes, 0);
   const isLight = bytes < options.restFraction * bytesOf(overlappingCurrent(state, runs));
   return isLight && pickDelta(state, options) !== undefined;

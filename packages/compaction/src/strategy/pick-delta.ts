@@ -15,6 +15,7 @@
  * - The inputs are contiguous in age; busy runs end a stretch.
  * - If nothing is under way and there are more than so many runs with objects, or three more of any kind, a merge is due.
  */
+import { isBacklog, lightestPass } from './backlog.ts';
 import type { KvOptions } from './options.ts';
 import type { CompactionState, MergePlan } from './plan.ts';
 import { readableOf } from './readable.ts';
@@ -40,6 +41,25 @@ export function pickDelta(state: CompactionState, options: KvOptions): MergePlan
     .map((stretch) => lightest(stretch.runs, options.inputBytesMax))
     .sort((left, right) => right.ratio - left.ratio);
   return best && planDelta(state, options, best.runs, `${best.runs.length} of too many delta runs`);
+}
+
+/** Returns the runs of delta if they are a backlog. The newest do not count while they are busy: older ones can go into base without them. */
+export function backlogOf(state: CompactionState, options: KvOptions): readonly Run[] | undefined {
+  const all = deltaRuns(state);
+  const runs = all.slice(0, all.findLastIndex(({ isBusy }) => !isBusy) + 1);
+  return isBacklog(runs, options) ? runs : undefined;
+}
+
+/** Returns the next pass over a backlog, if there is one to be begun. */
+export function pickPass(
+  state: CompactionState,
+  options: KvOptions,
+  backlog: readonly Run[],
+): MergePlan | undefined {
+  const pass = lightestPass(backlog, options);
+  return (
+    pass && planDelta(state, options, pass, `${pass.length} of a backlog of ${backlog.length} delta runs`)
+  );
 }
 
 /** Returns for how many runs these count; busy ones for the one that they become. */

@@ -49,7 +49,7 @@ export function areCrowded(runs: readonly Run[], { deltaRuns }: KvOptions): bool
 
 /**
  * Returns how many of the oldest runs a merge that may take long can have. Writers stop at two more: there, small commits go on beside
- * it, each merged with the one before. Still more runs are a backlog, which is taken as it is.
+ * it, each merged with the one before. Still more runs are taken as they are.
  */
 export function takenRunsMax(runs: readonly Run[], options: KvOptions): number {
   const most = options.deltaRuns + CONTENT_RUNS_EXTRA;
