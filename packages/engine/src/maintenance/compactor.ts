@@ -484,16 +484,19 @@ export class Compactor {
     const strategy = isLast ? (look.lastStrategy ?? look.strategy) : look.strategy;
     const { files, restMicros } = look.subjectOf(state);
     const now = look.now();
-    const decide = (pins: readonly number[]): Plan => {
-      const work = [...this.#jobsIn(place).map((job) => job.work), ...look.leftAlone(state)];
-      return strategy({ now, restMicros, ...judged(state, place.family, files, pins), ...underWay(work) });
-    };
+    // Of the same moment as the files: a job that ends while pins are read has its inputs among them.
+    const running = this.#jobsIn(place).map((job) => job.work);
+    const taken = underWay([...running, ...look.leftAlone(state)]);
+    const decide = (pins: readonly number[]): Plan =>
+      strategy({ now, restMicros, ...judged(state, place.family, files, pins), ...taken });
+    const pace = new Pace(this.#clock, 1);
     if (decide([]).kind === 'nothing') {
       // What is due after the jobs that are under way shows when they end.
-      if (strategy !== look.strategy || this.#jobsIn(place).length > 0) return 'under way';
+      if (strategy !== look.strategy || running.length > 0) return 'under way';
       look.onCalm?.(state, restMicros ?? 0);
       return 'nothing due';
     }
+    if (pace.isDue()) await pace.pause();
     const held = await reader.read();
     throwIfAborted(signal);
     if (held.everything) {
@@ -503,7 +506,7 @@ export class Compactor {
     this.#heldSince = undefined;
     const work = decide(pinnedTimes(held, place.shard));
     if (work.kind !== 'nothing') return this.#begin(look, state, work);
-    return this.#jobsIn(place).length > 0 ? 'under way' : 'held back';
+    return running.length > 0 ? 'under way' : 'held back';
   }
 
   #begin(look: Look, state: ShardState, work: Work): Job {
