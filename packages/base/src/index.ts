@@ -55,7 +55,7 @@ export { type Renewable, type RenewableOptions, renewable } from './renewable.ts
 export { type RetryContext, type RetryPolicy, type RetryVerdict, retry } from './retry.ts';
 export { Rounds } from './rounds.ts';
 export { Slabs } from './slabs.ts';
-export { allSteps, type Steps } from './steps.ts';
+export { allSteps, eachInSteps, type Steps } from './steps.ts';
 export { unfilledMemory } from './unfilled-memory.ts';
 export { decodeVarint, encodeVarint, VARINT_BYTES_MAX, varintBytes } from './varint.ts';
 export { zipf } from './zipf.ts';

@@ -1,12 +1,13 @@
 /** Files with many range deletes, up to more than a call takes arguments. */
-import { encodeUtf8 } from '@clortho/base';
+import { type Clock, ClorthoError, encodeUtf8, systemClock } from '@clortho/base';
 import { RangeDeleteIndex } from '@clortho/compaction';
 import { type ModelOperation, referenceModel } from '@clortho/testkit';
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
-import { type Operation, open } from '../src/index.ts';
-import { rowsOf, text, versionsOf } from './support/answers.ts';
-import { newBackends } from './support/backends.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { NOT_RESIDENT, type Operation, open, type Store } from '../src/index.ts';
+import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
+import { countTurns } from './support/turns.ts';
 
 const COUNT = 130_000;
 
@@ -56,7 +57,7 @@ it('those of a large file are put into an index once, however many commits and r
   const writer = await open('memory:', options);
   await writer.write([...ranges(0, 1000, 2, 1), { type: 'put', key: 'z', value: 'there' }]);
   const reader = await open('memory:', options);
-  const of = vi.spyOn(RangeDeleteIndex, 'of');
+  const of = vi.spyOn(RangeDeleteIndex, 'inSteps');
   for (let commit = 0; commit < 5; commit += 1) {
     const { token: atLeast } = await writer.write(ranges(5000 + commit, 1, 1, 1));
     const reads = [0, 1, 2].flatMap(() => [
@@ -71,6 +72,46 @@ it('those of a large file are put into an index once, however many commits and r
   expect(indexed).toBeGreaterThanOrEqual(1000);
   expect(indexed).toBeLessThan(1030);
   await Promise.all([writer.close(), reader.close()]);
+});
+
+describe('a large index', () => {
+  /** Returns a store with 9,000 range deletes, on whose clock each look takes a turn. */
+  async function newStore(backends = newBackends()): Promise<Store> {
+    let now = 0;
+    const clock: Clock = { ...systemClock, monotonic: () => (now += 5) };
+    const store = await open('memory:', { ...backends, clock, refreshMs: 1e9, compaction: 'manual' });
+    await store.write(['k0001', 'k0002', 'z'].map((key) => ({ type: 'put', key, value: 'there' })));
+    await store.write(ranges(0, 9000, 1, 1));
+    return store;
+  }
+
+  it('is made in turns, once for all views that are read meanwhile', async () => {
+    await using store = await newStore();
+    const inSteps = vi.spyOn(RangeDeleteIndex, 'inSteps');
+    expect(store.peek('k0001')).toBe(NOT_RESIDENT);
+    const counter = countTurns();
+    const first = store.get('k0001');
+    await store.put('y', 'later');
+    expect(await Promise.all([first, store.get('k0002')])).toEqual([undefined, undefined]);
+    counter.stop();
+    expect(inSteps).toHaveBeenCalledTimes(1);
+    inSteps.mockRestore();
+    expect(counter.turns).toBeGreaterThan(25);
+    expect(store.peek('k0001')).toBeUndefined();
+  });
+
+  it('is tried again after a file could not be read', async () => {
+    const backends = newBackends();
+    await (await newStore(backends)).close();
+    let gets = 0;
+    const objects = hookedObjects(backends.objects, () => {
+      if (++gets === 3) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'refused');
+    });
+    await using store = await open('memory:', { ...backends, objects, readOnly: true });
+    gets = 0;
+    expect(await codeOf(() => store.get('z'))).toBe('CLORTHO_UNAVAILABLE');
+    expect(text(await store.get('z'))).toBe('there');
+  });
 });
 
 it('those of several files, large and small, delete what they do in the model', async () => {

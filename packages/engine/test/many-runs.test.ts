@@ -2,7 +2,7 @@
 import { type Clock, systemClock } from '@clortho/base';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
-import { codeOf, rowsOf, text } from './support/answers.ts';
+import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
 import { countTurns } from './support/turns.ts';
@@ -144,6 +144,7 @@ describe('the event loop turns beside', () => {
           past,
         ),
     ],
+    ['the history of a key in one run', (store) => versionsOf(store.history(keyOf(7), { family }))],
     ['a few gets', (store) => Promise.all(oldest.map((key, at) => store.get(key + at, past)))],
   ])('%s', async (_, read) => {
     await using store = await newReader();
@@ -152,6 +153,18 @@ describe('the event loop turns beside', () => {
     await read(store);
     counter.stop();
     expect(counter.turns).toBeGreaterThanOrEqual(5);
+  });
+
+  it('a history, whose files are opened some at a time', async () => {
+    let [waiting, most] = [0, 0];
+    const objects = hookedObjects(backends.objects, async () => {
+      most = Math.max(most, ++waiting);
+      await systemClock.sleep(1);
+      waiting -= 1;
+    });
+    await using store = await open('memory:', { ...options, objects });
+    expect(await versionsOf(store.history('a', { family }))).toHaveLength(RUNS);
+    expect(most).toBe(64);
   });
 
   it('a scan that is given up while it seeks', async () => {

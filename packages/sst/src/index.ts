@@ -71,7 +71,7 @@ export {
   type RowPosition,
   type Step,
 } from './row.ts';
-export { sortKeySlices, sortKeySlicesInSteps, sortKeys } from './sort/sort-keys.ts';
+export { sortKeySlices, sortKeySlicesInSteps, sortKeys, sortKeysInSteps } from './sort/sort-keys.ts';
 export type { SstSummary } from './summary.ts';
 export { BlockEncoder, type BlockEncoderOptions, type RowSlices } from './writer/block-encoder.ts';
 export { encodeBatch } from './writer/encode-batch.ts';

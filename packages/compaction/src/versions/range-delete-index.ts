@@ -17,8 +17,8 @@
  * - A range delete covers `[start, end)` and versions strictly older than its timestamp.
  * - The timestamps of a node ascend.
  */
-import { compareBytes, compareSlices, equalBytes } from '@clortho/base';
-import { NEVER, type RangeDelete, sortKeys } from '@clortho/sst';
+import { allSteps, compareBytes, compareSlices, eachInSteps, equalBytes, type Steps } from '@clortho/base';
+import { NEVER, type RangeDelete, sortKeysInSteps } from '@clortho/sst';
 
 /** The fragment of a key that no range delete covers. */
 export const NO_FRAGMENT = -1;
@@ -48,10 +48,18 @@ export class RangeDeleteIndex {
 
   /** Returns the index over `rangeDeletes`, in any order; `undefined` if there are none, or only empty ones. */
   static of(rangeDeletes: Iterable<RangeDelete>): RangeDeleteIndex | undefined {
-    const ranges = [...rangeDeletes].filter((range) => compareBytes(range.start, range.end) < 0);
+    return allSteps(RangeDeleteIndex.inSteps([...rangeDeletes]));
+  }
+
+  /** As {@link RangeDeleteIndex.of}, which takes a microsecond or two for each. The list is borrowed until the last step. */
+  static *inSteps(rangeDeletes: readonly RangeDelete[]): Steps<RangeDeleteIndex | undefined> {
+    const ranges: RangeDelete[] = [];
+    yield* eachInSteps(rangeDeletes, (range) => {
+      if (compareBytes(range.start, range.end) < 0) ranges.push(range);
+    });
     if (ranges.length === 0) return undefined;
     ranges.sort((left, right) => left.timestamp - right.timestamp);
-    const { bounds, places } = boundsOf(ranges);
+    const { bounds, places } = yield* boundsOf(ranges);
     const leaves = bounds.length - 1;
     const nodes: (number[] | undefined)[] = new Array(2 * leaves).fill(undefined);
     const add = (node: number, timestamp: number): void => {
@@ -59,14 +67,14 @@ export class RangeDeleteIndex {
       if (timestamps === undefined) nodes[node] = [timestamp];
       else timestamps.push(timestamp);
     };
-    for (const [index, { timestamp }] of ranges.entries()) {
+    yield* eachInSteps(ranges, ({ timestamp }, index) => {
       let left = (places[index] as number) + leaves;
       let right = (places[index + ranges.length] as number) + leaves;
       for (; left < right; left >>= 1, right >>= 1) {
         if ((left & 1) === 1) add(left++, timestamp);
         if ((right & 1) === 1) add(--right, timestamp);
       }
-    }
+    });
     return new RangeDeleteIndex(bounds, nodes);
   }
 
@@ -154,17 +162,17 @@ export class RangeDeleteIndex {
 }
 
 /** Returns the distinct bounds in ascending order, and where among them each range starts, and then, where each ends. */
-function boundsOf(ranges: readonly RangeDelete[]): { bounds: Uint8Array[]; places: Uint32Array } {
-  const all = [...ranges.map(({ start }) => start), ...ranges.map(({ end }) => end)];
+function* boundsOf(ranges: readonly RangeDelete[]): Steps<{ bounds: Uint8Array[]; places: Uint32Array }> {
+  const all = ranges.map(({ start }) => start).concat(ranges.map(({ end }) => end));
   const places = new Uint32Array(all.length);
   const bounds: Uint8Array[] = [];
   let last: Uint8Array | undefined;
-  for (const index of sortKeys(all)) {
+  yield* eachInSteps(yield* sortKeysInSteps(all), (index) => {
     const bound = all[index] as Uint8Array;
     if (last === undefined || !equalBytes(last, bound)) bounds.push(bound);
     places[index] = bounds.length - 1;
     last = bound;
-  }
+  });
   return { bounds, places };
 }
 

@@ -124,9 +124,11 @@ function* reduceColumns(columns: Columns): Steps<ReducedRows> {
   const values = new Map<number, Uint8Array>();
   // In place of a time, each has the number of operations before it.
   const wipes =
-    order.length === 0
+    order.length === 0 || ranges.length === 0
       ? undefined
-      : RangeDeleteIndex.of(ranges.map(({ start, end, before }) => ({ start, end, timestamp: before })));
+      : yield* RangeDeleteIndex.inSteps(
+          ranges.map(({ start, end, before }) => ({ start, end, timestamp: before })),
+        );
   const folding: Folding = { columns, order, kinds, values, ties, wipes, start: 0, rows: 0 };
   for (foldSome(folding); folding.start < order.length; foldSome(folding)) yield;
   const { rows } = folding;

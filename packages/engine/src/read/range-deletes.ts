@@ -9,52 +9,68 @@
  *
  * Base has none: compaction turns a range delete that reaches it into the end of what it covered.
  */
-import { invariant } from '@clortho/base';
+import { allSteps, type Steps } from '@clortho/base';
 import { clipRangeDeletes, RangeDeleteIndex, type RangeDeletes } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, type RangeDelete, type Sst } from '@clortho/sst';
+import { Pace } from '../pace.ts';
 import type { Tables } from '../view/tables.ts';
 import { RangeDeleteUnion } from './range-delete-union.ts';
 
 /** So few are one index, made anew for every state of the tier. */
 const FEW_MAX = 256;
 const NEWER_TIMES = 3;
+/** An index of more is made in turns. */
+const AT_ONCE_MAX = 2048;
 
 /** Files of neighbouring ages. */
 interface Group {
   readonly files: readonly FileEntry[];
   /** `undefined` until it is made; `null` if the parts of the files that are shown have none. */
   index?: RangeDeleteIndex | null;
+  loading?: Promise<void> | undefined;
 }
 
-/** By the delta array of a view, which is never changed in place. `null`: there are none. */
-const ofTiers = new WeakMap<readonly FileEntry[], RangeDeletes | null>();
+/** By the delta array of a view, which is never changed in place. `null`: there are none; a promise: they are being loaded. */
+const ofTiers = new WeakMap<readonly FileEntry[], RangeDeletes | null | Promise<RangeDeletes | undefined>>();
 /** By their oldest files. */
 const groups = new WeakMap<FileEntry, Group>();
 
-/** Returns the range deletes, `undefined` if there are none, or BLOCKED if a file must be opened first. */
+/** Returns the range deletes, `undefined` if there are none, or BLOCKED if a file must be opened first, or many are not in an index yet. */
 export function rangeDeletesOf(
   tables: Tables,
   delta: readonly FileEntry[],
 ): RangeDeletes | undefined | typeof BLOCKED {
   const known = ofTiers.get(delta);
-  return known === undefined ? indexed(tables, delta, groupsOf(delta)) : (known ?? undefined);
+  if (known !== undefined) return known instanceof Promise ? BLOCKED : (known ?? undefined);
+  const all = groupsOf(delta);
+  for (const group of all) {
+    if (group.index !== undefined) continue;
+    if (countOf(group.files) > AT_ONCE_MAX) return BLOCKED;
+    const opened = group.files.flatMap((file) => tables.get(file) ?? []);
+    if (opened.length < group.files.length) return BLOCKED;
+    group.index = allSteps(indexOf(group, opened));
+  }
+  return noted(delta, all);
 }
 
-/** As {@link rangeDeletesOf}, opening what that is blocked on. */
+/** As {@link rangeDeletesOf}, doing what that is blocked on: once, for all who ask meanwhile. */
 export async function loadRangeDeletes(
   tables: Tables,
   delta: readonly FileEntry[],
 ): Promise<RangeDeletes | undefined> {
-  if (ofTiers.has(delta)) return ofTiers.get(delta) ?? undefined;
+  const known = ofTiers.get(delta);
+  if (known !== undefined) return known ?? undefined;
   const all = groupsOf(delta);
-  const files = all.flatMap((group) => (group.index === undefined ? group.files : []));
-  // The tables need not keep them.
-  const opened = new Map<FileEntry, Sst>();
-  await Promise.all(files.map(async (file) => opened.set(file, await tables.open(file))));
-  const rangeDeletes = indexed(opened, delta, all);
-  invariant(rangeDeletes !== BLOCKED, 'files that were opened are at hand');
-  return rangeDeletes;
+  const loading = Promise.all(all.map((group) => load(tables, group))).then(
+    () => noted(delta, all),
+    (error: unknown) => {
+      ofTiers.delete(delta);
+      throw error;
+    },
+  );
+  ofTiers.set(delta, loading);
+  return loading;
 }
 
 function groupsOf(delta: readonly FileEntry[]): Group[] {
@@ -86,22 +102,33 @@ function groupEnd(files: readonly FileEntry[], first: number, left: number): num
   return end;
 }
 
-function indexed(
-  tables: Pick<Tables, 'get'>,
-  delta: readonly FileEntry[],
-  all: readonly Group[],
-): RangeDeletes | undefined | typeof BLOCKED {
-  for (const group of all) {
-    if (group.index !== undefined) continue;
-    const ranges: RangeDelete[] = [];
-    for (const file of group.files) {
-      const sst = tables.get(file);
-      if (sst === undefined) return BLOCKED;
-      // One by one: there may be more than a call takes arguments.
-      for (const range of clipRangeDeletes(sst.rangeDeletes, file)) ranges.push(range);
+/** Gives a group its index. */
+async function load(tables: Tables, group: Group): Promise<void> {
+  if (group.index !== undefined) return;
+  const make = async (): Promise<void> => {
+    const opened = await Promise.all(group.files.map((file) => tables.open(file)));
+    group.index ??= await new Pace(tables.clock, 1).run(indexOf(group, opened));
+  };
+  group.loading ??= make().finally(() => {
+    group.loading = undefined;
+  });
+  return group.loading;
+}
+
+/** Comes to the index of a group; `opened` are its files. */
+function* indexOf({ files }: Group, opened: readonly Sst[]): Steps<RangeDeleteIndex | null> {
+  const ranges: RangeDelete[] = [];
+  for (const [at, { rangeDeletes }] of opened.entries()) {
+    for (let from = 0; from < rangeDeletes.length; from += AT_ONCE_MAX) {
+      ranges.push(...clipRangeDeletes(rangeDeletes.slice(from, from + AT_ONCE_MAX), files[at] as FileEntry));
+      yield;
     }
-    group.index = RangeDeleteIndex.of(ranges) ?? null;
   }
+  return (yield* RangeDeleteIndex.inSteps(ranges)) ?? null;
+}
+
+/** Returns the range deletes of a tier whose groups all have their indexes, and remembers them. */
+function noted(delta: readonly FileEntry[], all: readonly Group[]): RangeDeletes | undefined {
   const indexes = all.flatMap(({ index }) => index ?? []);
   const rangeDeletes = indexes.length > 1 ? new RangeDeleteUnion(indexes) : indexes[0];
   ofTiers.set(delta, rangeDeletes ?? null);

@@ -11,12 +11,14 @@
  *     pages      [listed  listed     ·  ]
  *                                [listed  listed  listed]
  */
-import { abortable, ClorthoError, equalBytes, type Hash64, hashBytes } from '@clortho/base';
+import { abortable, ClorthoError, equalBytes, type Hash64, hashBytes, throwIfAborted } from '@clortho/base';
 import { historyOf, historyWithNewest, VersionGroup, type VersionRules } from '@clortho/compaction';
-import { horizonOf, type ShardState } from '@clortho/manifest';
-import { BLOCKED, MERGE, MergingCursor, NEVER, ROW, type SstCursor } from '@clortho/sst';
+import { type FileEntry, horizonOf, type ShardState } from '@clortho/manifest';
+import { BLOCKED, MERGE, MergingCursor, NEVER, ROW, type Sst, type SstCursor, type Turn } from '@clortho/sst';
 import type { HistoryEntry, OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
+import { overlapping } from '../overlapping.ts';
+import { OPENINGS_AHEAD_MAX } from '../view/tables.ts';
 import { holdsKey } from './file-bounds.ts';
 import type { LookupTarget } from './lookup.ts';
 import { loadRangeDeletes } from './range-deletes.ts';
@@ -24,6 +26,8 @@ import { loadRangeDeletes } from './range-deletes.ts';
 /** A page has about so many bytes of values, or so many versions. */
 const PAGE_BYTES = 1024 * 1024;
 const PAGE_VERSIONS = 1024;
+/** Files beyond so many are opened in turns. */
+const AT_ONCE_MAX = 32;
 
 type Listed = ReturnType<typeof historyOf>;
 
@@ -38,21 +42,22 @@ export interface HistorySpan {
   readonly versions: number;
 }
 
-/** Yields the versions of `key`, newest first; each value is made when its turn comes. */
+/** Yields the versions of `key`, newest first; each value is made when it is asked for. `turn` is asked between files, where they are many. */
 export async function* readHistory(
   target: Omit<LookupTarget, 'folds'>,
   key: Uint8Array,
   span: HistorySpan,
+  turn: Turn | undefined,
   signal?: AbortSignal,
 ): AsyncGenerator<HistoryEntry> {
   // The newest values are counted from the very newest one.
   const read = span.versions > 0 ? { ...span, to: NEVER } : span;
-  const cursors = await cursorsFor(target, key, read, signal);
+  const cursors = await cursorsFor(target, key, read, turn, signal);
   if (cursors.length === 0) return;
   try {
     const rangeDeletes = await abortable(loadRangeDeletes(target.tables, target.files.delta), signal);
     const rules = target.family.rulesWith(rangeDeletes);
-    for await (const page of pagesOf(new MergingCursor(cursors), key, rules, read, signal))
+    for await (const page of pagesOf(new MergingCursor(cursors, turn), key, rules, read, signal))
       yield* entriesOf(page.filter(({ timestamp }) => timestamp < span.to));
   } finally {
     for (const cursor of cursors) cursor.release();
@@ -78,6 +83,7 @@ async function cursorsFor(
   { tables, files }: Pick<LookupTarget, 'tables' | 'files'>,
   key: Uint8Array,
   span: HistorySpan,
+  turn: Turn | undefined,
   signal: AbortSignal | undefined,
 ): Promise<SstCursor[]> {
   const hash: Hash64 = { low: 0, high: 0 };
@@ -89,8 +95,16 @@ async function cursorsFor(
       holdsKey(file, key) &&
       !(file.tier === 'history' && file.maxEndTimestamp < oldestOf(span)),
   );
-  const opened = await abortable(Promise.all(holding.map((file) => tables.open(file))), signal);
-  const cursors = opened.filter((sst) => sst.mayContain(hash.low, hash.high)).map((sst) => sst.cursor());
+  const found = new Array<Sst | undefined>(holding.length);
+  await overlapping(holding.length, OPENINGS_AHEAD_MAX, async (at) => {
+    // Not all at once: a file in memory is opened by decoding its index.
+    for (let others = at < AT_ONCE_MAX ? undefined : turn?.(); others !== undefined; others = turn?.())
+      await abortable(others, signal);
+    throwIfAborted(signal);
+    const sst = await abortable(tables.open(holding[at] as FileEntry), signal);
+    if (sst.mayContain(hash.low, hash.high)) found[at] = sst;
+  });
+  const cursors = found.flatMap((sst) => sst?.cursor() ?? []);
   for (const cursor of cursors) cursor.limitReadAhead(tables.readAheadShare(cursors.length));
   return cursors;
 }

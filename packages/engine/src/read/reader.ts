@@ -318,7 +318,13 @@ export class Reader {
     const to = options.to === undefined ? below : Math.min(below, startTimestampOf(options.to, 'to'));
     const target = this.#target(state, family, { asOf: settled, expiryAt: settled, latest: false });
     const versions = options.from === undefined ? family.record.keepVersions : 0;
-    return readHistory(target, key, { from, to, horizon, versions }, options.signal);
+    return readHistory(
+      target,
+      key,
+      { from, to, horizon, versions },
+      this.#context.turns.look,
+      options.signal,
+    );
   }
 
   /** Returns what `get` would if memory can answer, else NOT_RESIDENT. */

@@ -12,6 +12,7 @@
 import {
   ClorthoError,
   compareBytes,
+  eachInSteps,
   intersectIntervals,
   isEmptyInterval,
   type KeyInterval,
@@ -20,6 +21,7 @@ import {
 import { type Edit, type ShardState, shardPosition } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
+import type { Pace } from '../pace.ts';
 import { overlaps } from '../read/file-bounds.ts';
 import { GETS_IN_FLIGHT_MAX } from '../read/lookups.ts';
 import type { Reader } from '../read/reader.ts';
@@ -72,6 +74,8 @@ export class ReadSet {
   /** A view in which all reads stand. */
   #view: StoreView;
   readonly #points: PointRead[] = [];
+  /** The shards of those, in the view that was last asked about: a number stands for the same keys as long as it is there. */
+  #pointShards = new Set<number>();
   readonly #ranges: RangeRead[] = [];
 
   /** Creates the empty set of reads in `view`. */
@@ -82,6 +86,7 @@ export class ReadSet {
   /** Notes what was found of a key. */
   addPoint(family: Family, key: Uint8Array, timestamp: number | undefined): void {
     this.#points.push({ family, key, timestamp });
+    this.#pointShards.add(shardOf(this.#view, key));
   }
 
   /** Notes a range that is about to be read. */
@@ -92,8 +97,9 @@ export class ReadSet {
   /** Returns the numbers of the shards of `view`, this one or a later one, that hold what was read. */
   shardsIn(view: StoreView): Set<number> {
     const { map } = view;
-    const numbers = new Set<number>();
-    for (const { key } of this.#points) numbers.add(map.shards[shardPosition(map, key)] as number);
+    const isSplit = [...this.#pointShards].some((shard) => !map.shards.includes(shard));
+    if (isSplit) this.#pointShards = new Set(this.#points.map(({ key }) => shardOf(view, key)));
+    const numbers = new Set(this.#pointShards);
     for (const { interval } of this.#ranges) {
       for (const [position, shard] of map.shards.entries()) {
         if (!isEmptyInterval(intersectIntervals(interval, shardInterval(view, position)))) numbers.add(shard);
@@ -107,10 +113,15 @@ export class ReadSet {
    *
    * @throws {ClorthoError} `CLORTHO_CONFLICT` naming one that does not.
    */
-  async validate(reader: Reader, newest: StoreView, signal?: AbortSignal): Promise<void> {
+  async validate(reader: Reader, newest: StoreView, pace: Pace, signal?: AbortSignal): Promise<void> {
     const edits = newest.shards.map((state) => this.#editsUpTo(state));
-    const doubtful = this.#points.filter(({ family, key }) =>
-      mayDiffer(family, { start: key, end: keySuccessor(key) }, edits[shardPosition(newest.map, key)]),
+    const doubtful: PointRead[] = [];
+    await pace.run(
+      eachInSteps(this.#points, (point) => {
+        const { family, key } = point;
+        const since = edits[shardPosition(newest.map, key)];
+        if (mayDiffer(family, { start: key, end: keySuccessor(key) }, since)) doubtful.push(point);
+      }),
     );
     await overlapping(doubtful.length, GETS_IN_FLIGHT_MAX, async (index) => {
       const { family, key, timestamp } = doubtful[index] as PointRead;
@@ -124,6 +135,7 @@ export class ReadSet {
         return !isEmptyInterval(part) && mayDiffer(range.family, part, since);
       });
       if (isDoubtful) await validateRange(reader, newest, range, signal);
+      if (pace.isDue()) await pace.pause();
     }
     this.#view = newest;
   }
@@ -133,6 +145,10 @@ export class ReadSet {
     const known = stateOfShard(this.#view, newest.head.shard);
     return known && editsSince(known, newest);
   }
+}
+
+function shardOf({ map }: StoreView, key: Uint8Array): number {
+  return map.shards[shardPosition(map, key)] as number;
 }
 
 /** Tells whether rows of an interval may be others than before `edits`. */

@@ -24,6 +24,7 @@ import type { CallOptions, Operation, Timestamp, WriteResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { CommitRequest, Committer } from '../commit/committer.ts';
 import { ownedTime, timestampOf } from '../input/time.ts';
+import { Pace } from '../pace.ts';
 import { type Reader, type ReaderContext, readerAt, type ViewSource } from '../read/reader.ts';
 import { newestCommit } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -123,7 +124,7 @@ async function runOnce<T>(
       // A file that vanishes while reads are checked belongs to a view whose swap would be lost: any newer view will do.
       const checker = readerOf(context, timestamp, () => keeper.refresh());
       try {
-        await reads.validate(checker, newest, options.signal);
+        await reads.validate(checker, newest, new Pace(context.clock, 1), options.signal);
       } catch (error) {
         if (isClorthoError(error, 'CLORTHO_CONFLICT')) conflicts.push(error);
         throw error;

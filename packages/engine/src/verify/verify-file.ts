@@ -118,7 +118,9 @@ async function lostRows(
       if (timestamp <= horizon || !isWithin(row.key, start, end)) continue;
       const target = { tables, family, files, time };
       const span = { from: timestamp, to: timestamp + 1, horizon, versions: 0 };
-      const versions = await allOf(readHistory(target, row.key, span, signal)).catch(nothingIfUnreadable);
+      const versions = await allOf(readHistory(target, row.key, span, undefined, signal)).catch(
+        nothingIfUnreadable,
+      );
       if (versions !== undefined && !tells(versions, row.kind, timestamp)) lost.push(row);
     }
   }

@@ -64,6 +64,11 @@ export class Tables {
     });
   }
 
+  /** What long work on files takes turns by. */
+  get clock(): Clock {
+    return this.#context.clock;
+  }
+
   /** The counters of the block cache. */
   get blockStats(): ReturnType<BlockCache<Block>['stats']> {
     return this.#blocks.stats();

@@ -13,7 +13,7 @@
  * Invariants:
  * - Stable: of equal keys the one that came first stays first.
  */
-import { allSteps, compareSlices, concatBytes, type Steps } from '@clortho/base';
+import { allSteps, compareSlices, eachInSteps, type Steps } from '@clortho/base';
 import { windowOf } from '../column/keys.ts';
 
 /** How many bits a pass sorts by, and from how many keys on it pays to count by more. */
@@ -47,15 +47,22 @@ interface Windows {
 
 /** Returns the places of the keys in ascending order. The keys are borrowed for the call. */
 export function sortKeys(keys: readonly Uint8Array[]): Uint32Array {
+  return allSteps(sortKeysInSteps(keys));
+}
+
+/** As {@link sortKeys}, in steps; the keys are borrowed until the last. */
+export function* sortKeysInSteps(keys: readonly Uint8Array[]): Steps<Uint32Array> {
   const starts = new Uint32Array(keys.length);
   const ends = new Uint32Array(keys.length);
   let end = 0;
-  for (let place = 0; place < keys.length; place += 1) {
+  yield* eachInSteps(keys, (key, place) => {
     starts[place] = end;
-    end += (keys[place] as Uint8Array).length;
+    end += key.length;
     ends[place] = end;
-  }
-  return sortKeySlices(concatBytes(keys), starts, ends);
+  });
+  const bytes = new Uint8Array(end);
+  yield* eachInSteps(keys, (key, place) => bytes.set(key, starts[place]));
+  return yield* sortKeySlicesInSteps(bytes, starts, ends);
 }
 
 /**
