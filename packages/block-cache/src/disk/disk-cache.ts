@@ -111,7 +111,7 @@ export interface DiskCache {
   put(object: CachedObject, offset: number, bytes: Uint8Array): Promise<number>;
   /**
    * Fetches what is missing of a range, a few pages at a time, and resolves once it is written, to the number of bytes
-   * that were. Pushes no page out, and asks for none that finds no room.
+   * that were. Pushes out no page that was written or asked for since the cache was opened, and asks for none that finds no room.
    *
    * @throws as {@link DiskCache.read} does; `CLORTHO_ABORTED`.
    */

@@ -11,6 +11,8 @@
  * passes by, and writes nothing. The page where one long read of a scan ends and the next one begins was missed once: a read that
  * goes on where the last one of the page ended does not count, the first time.
  *
+ * Warming takes free ways, and those of pages that this process has never asked for: an earlier one may have left them of objects that are gone.
+ *
  * A way that the disk failed to write keeps uses without a tag. So it is passed over until the hand took them away, as from
  * the others: a bad spot, or a hole that a full disk has no room for, is tried again after a few rounds.
  *
@@ -29,6 +31,8 @@ export interface PageSet {
   readonly tags: Uint32Array;
   /** Hits by way since the hand passed it, saturating. */
   readonly uses: Uint8Array;
+  /** By way: 1 if this process has written the page, or asked for it. */
+  readonly wanted: Uint8Array;
   /** By way without a tag: the one that may be on disk all the same, and is not believed. */
   readonly dead: Uint32Array;
   /** By way: 1 while it is being written. */
@@ -56,6 +60,7 @@ export function pageSet(ways: number): PageSet {
   return {
     tags: new Uint32Array(ways),
     uses: new Uint8Array(ways),
+    wanted: new Uint8Array(ways),
     dead: new Uint32Array(ways),
     taken: new Uint8Array(ways),
     changedAt: new Uint32Array(ways),
@@ -77,12 +82,14 @@ export function refreshTags(set: PageSet, tags: Uint32Array, since: number): voi
     if (set.taken[way] === 1 || (set.changedAt[way] as number) > since || set.tags[way] === tag) continue;
     set.tags[way] = tag;
     set.uses[way] = 0;
+    set.wanted[way] = 0;
     set.dead[way] = 0;
   }
 }
 
 /** Counts a hit. */
 export function countUse(set: PageSet, way: number): void {
+  set.wanted[way] = 1;
   if ((set.uses[way] as number) < USES_MAX) set.uses[way] = (set.uses[way] as number) + 1;
 }
 
@@ -109,6 +116,13 @@ export function openWay(set: PageSet, mayGrow: boolean): number {
   return set.tags.findIndex((held, way) => held === 0 && set.taken[way] === 0 && set.uses[way] === 0);
 }
 
+/** Tells whether warming can bring a page in. One that is there cannot be, and is wanted. */
+export function canWarm(set: PageSet, tag: number, mayGrow: boolean): boolean {
+  const held = set.tags.indexOf(tag);
+  if (held >= 0) set.wanted[held] = 1;
+  return held < 0 && (openWay(set, mayGrow) >= 0 || unwantedWay(set) >= 0);
+}
+
 /**
  * Returns the way that a page with this tag is to be written to, or `undefined` if it is not taken in. With `missed`, a page of
  * which nothing was missed before, lately, is taken in only where a way is free; see {@link openWay}.
@@ -116,7 +130,10 @@ export function openWay(set: PageSet, mayGrow: boolean): number {
 export function takeWay(set: PageSet, tag: number, missed?: Missed, mayGrow = true): TakenWay | undefined {
   const free = openWay(set, mayGrow);
   if (free >= 0) return take(set, free);
-  if (missed === 'nothing') return undefined;
+  if (missed === 'nothing') {
+    const unwanted = unwantedWay(set);
+    return unwanted < 0 ? undefined : take(set, unwanted);
+  }
   const ghost = set.ghosts.indexOf(tag);
   if (missed !== undefined) {
     const [start, end] = missed;
@@ -143,6 +160,7 @@ export function settleWay(set: PageSet, way: number, tag: number): void {
   set.changedAt[way] = set.changes;
   set.taken[way] = 0;
   set.tags[way] = tag;
+  set.wanted[way] = 1;
   set.dead[way] = 0;
 }
 
@@ -155,6 +173,10 @@ export function failWay(set: PageSet, way: number, tag: number): void {
   settleWay(set, way, 0);
   set.dead[way] = dead === 0 ? tag : dead;
   set.uses[way] = USES_MAX;
+}
+
+function unwantedWay({ tags, wanted }: PageSet): number {
+  return tags.findIndex((tag, way) => tag !== 0 && wanted[way] === 0);
 }
 
 function take(set: PageSet, way: number): TakenWay {

@@ -20,10 +20,10 @@ import { BLOCK_BYTES, CHUNK_BYTES, type Geometry, slotPosition, tagPosition } fr
 import { areChunksIntact, decodePageHeader, encodePageHeader, pageHeaderBytes } from './page-header.ts';
 import type { Missed, PageKey, PageRange } from './page-key.ts';
 import {
+  canWarm,
   countUse,
   failWay,
   freeWay,
-  openWay,
   type PageSet,
   pageSet,
   refreshTags,
@@ -49,7 +49,7 @@ export interface PageStore {
   readonly counters: Readonly<PageCounters>;
   /** Returns `[start, end)` of a page, bytes that are the caller's, or `undefined`. */
   read(key: PageKey, start: number, end: number): Promise<Uint8Array | undefined>;
-  /** Tells whether the page seems not to be there, and could be without pushing another one out. */
+  /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for. */
   hasRoomFor(key: PageKey): Promise<boolean>;
   /**
    * Writes a page unless it is there already, and tells whether it is there. With `missed`, the range that was asked for, a
@@ -202,7 +202,7 @@ export function pageStore(
     },
     async hasRoomFor(key) {
       const set = await refresh(setOf(key));
-      return set !== undefined && !set.tags.includes(key.tag) && openWay(set, mayGrow()) >= 0;
+      return set !== undefined && canWarm(set, key.tag, mayGrow());
     },
     async write(key, payload, missed, isWanted) {
       if (!access.canWrite()) return false;

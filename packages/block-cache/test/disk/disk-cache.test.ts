@@ -191,6 +191,25 @@ describe('warming', () => {
     expect(asked).toEqual([]);
   });
 
+  it('takes the room of what an earlier process left and this one has not asked for', async () => {
+    const { cache: earlier, files } = await opened(16);
+    const [read, warmed, gone] = [
+      objectOf('read', 3 * PAGE),
+      objectOf('warmed', 3 * PAGE),
+      objectOf('gone', 40 * PAGE),
+    ];
+    for (const each of [read, warmed, gone]) await earlier.warm(each, fetchOf(each).fetch);
+    await earlier.close();
+    const { cache } = await opened(16, {}, files);
+    const has = async (each: typeof read) => (await cache.get(each, 0, each.bytes)) !== undefined;
+    expect(await has(read)).toBe(true);
+    expect(await cache.warm(warmed, fetchOf(warmed).fetch)).toBe(0);
+    const large = objectOf('large', 40 * PAGE);
+    expect(await cache.warm(large, fetchOf(large).fetch)).toBe(10 * PAGE);
+    expect(await cache.warm(large, fetchOf(large).fetch)).toBe(0);
+    expect([await has(read), await has(warmed)]).toEqual([true, true]);
+  });
+
   it('stops between fetches when aborted, and at once where nothing is cached', async () => {
     const { cache } = await opened(16);
     const { fetch, asked } = fetchOf(object);

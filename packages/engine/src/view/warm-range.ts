@@ -5,7 +5,8 @@
  *                                                  else                            its blocks into memory
  *
  * Invariants:
- * - Nothing is pushed out to make room: warming stops before a budget is full, tails, blocks and disk each for itself.
+ * - Nothing is pushed out to make room: warming stops before a budget is full, tails, blocks and disk each for itself. But for what
+ *   other processes left on disk and this one never asked for.
  * - Files that vanish meanwhile are looked up again in a newer view, like those of a read.
  */
 import {
