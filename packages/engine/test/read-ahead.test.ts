@@ -3,7 +3,7 @@ import { getEventListeners } from 'node:events';
 import { randomBelow, seededRandom, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
-import { text } from './support/answers.ts';
+import { rowsOf, text } from './support/answers.ts';
 import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
 
 const KIB = 1024;
@@ -291,3 +291,57 @@ it.each([100, 8000, 40_000])(
     await store.close();
   },
 );
+
+describe.each([false, true])('a scan of many small files, backwards=%s', (reverse) => {
+  const [FILES, EACH] = [20, 1000];
+
+  /** Returns a cold store with so many files side by side, in one shard or in one each, and how many requests it has had at once. */
+  async function newStore(areShards: boolean): Promise<{ store: Store; atOnce: () => number }> {
+    const backends = newBackends();
+    const splits = Array.from({ length: FILES - 1 }, (_, file) => keyOf((file + 1) * EACH));
+    const families = { default: { codec: 'none' } } as const;
+    await using writer = await open('memory:', {
+      ...quiet,
+      ...backends,
+      families,
+      shards: areShards ? splits : 1,
+    });
+    for (let file = 0; file < FILES; file += 1)
+      await writer.write(
+        Array.from({ length: EACH }, (_, row) => ({
+          type: 'put',
+          key: keyOf(file * EACH + row),
+          value: 'v'.repeat(250),
+        })),
+      );
+    let [waiting, most] = [0, 0];
+    const objects = hookedObjects(backends.objects, async (_, key) => {
+      if (!key.startsWith('sst/')) return;
+      most = Math.max(most, ++waiting);
+      await systemClock.sleep(1);
+      waiting -= 1;
+    });
+    return { store: await open('memory:', { ...quiet, ...backends, objects }), atOnce: () => most };
+  }
+
+  async function cost(store: Store, limit: number): Promise<{ gets: number; bytes: number }> {
+    const before = (await store.stats()).objects;
+    expect(await rowsOf(store.scan({ reverse, limit }))).toHaveLength(limit);
+    const after = (await store.stats()).objects;
+    await store.close();
+    return { gets: after.gets - before.gets, bytes: after.bytesGot - before.bytesGot };
+  }
+
+  it.each([false, true])('reads on ahead as it did: in shards=%s', async (areShards) => {
+    const { store, atOnce } = await newStore(areShards);
+    // A tail and one stretch of each, but for the first ones.
+    expect((await cost(store, FILES * EACH)).gets).toBeLessThanOrEqual(2 * FILES + 5);
+    expect(atOnce()).toBe(areShards ? 1 : 2);
+  });
+
+  it.each([10, 1010, 2010, 5010])('fetches about twice what %i rows need at most', async (limit) => {
+    const { store, atOnce } = await newStore(false);
+    expect((await cost(store, limit)).bytes).toBeLessThan(2 * 265 * limit + 40 * KIB);
+    expect(atOnce()).toBe(limit > 2 * EACH ? 2 : 1);
+  });
+});

@@ -2,7 +2,8 @@
  * One cursor over the files of a lane, which are disjoint and in key order: opens a file when it is reached.
  *
  * Invariants:
- * - At most one file is under the cursor; a file is opened only when a move comes to it.
+ * - At most one file is under the cursor. A file is opened only when a move comes to it, or to the one before once a whole one was passed.
+ * - Reading ahead goes on from file to file, by as many blocks as were passed.
  */
 import { abortable, compareBytes } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
@@ -51,6 +52,10 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   #entering: Move = first;
   #forward = true;
   #readAheadBytesMax = Number.POSITIVE_INFINITY;
+  /** How many files it has moved on from, how many blocks it has come through, and whether it has loaded none since it left a file. */
+  #filesLeft = 0;
+  #blocksPassed = 0;
+  #isResuming = false;
 
   /** `files` are in key order and disjoint. `counts` grows as files are left. */
   constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, mayMatch?: MayMatch) {
@@ -121,8 +126,12 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   }
 
   async load(signal?: AbortSignal): Promise<Step> {
+    const next = this.#filesLeft > 1 ? this.#files[this.#index + (this.#forward ? 1 : -1)] : undefined;
+    if (next !== undefined) this.#tables.openAhead(next);
     if (this.#cursor !== undefined) {
       this.#cursor.limitReadAhead(this.#readAheadBytesMax);
+      if (this.#isResuming) this.#cursor.resumeReadAhead(this.#blocksPassed);
+      this.#isResuming = false;
       return this.#arrive(await this.#cursor.load(signal));
     }
     const file = this.#files[this.#index] as FileEntry;
@@ -133,6 +142,12 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   /** As {@link SstCursor.limitReadAhead}, in every file. */
   limitReadAhead(bytes: number): void {
     this.#readAheadBytesMax = bytes;
+  }
+
+  /** As {@link SstCursor.resumeReadAhead}. */
+  resumeReadAhead(blocks: number): void {
+    this.#blocksPassed = blocks;
+    this.#isResuming = true;
   }
 
   /** Lets go of the file under the cursor. */
@@ -164,6 +179,8 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   #arrive(reached: Step): Step {
     let step = reached;
     while (step === END) {
+      this.#filesLeft += 1;
+      this.resumeReadAhead(this.#blocksPassed + (this.#cursor as SstCursor).blocksRead);
       step = this.#forward ? this.#open(this.#index + 1, first) : this.#open(this.#index - 1, last);
       if (this.#cursor === undefined) return step;
     }

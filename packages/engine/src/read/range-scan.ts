@@ -332,6 +332,7 @@ export class RangeScan {
       );
       // What a pruned scan does not show may be there all the same.
       this.#shard = new ShardScan(range, this.#options.prune === undefined ? this.#context.gaps : undefined);
+      if (this.#restarts === 0) this.#shard.resumeReadAhead();
       return this.#shard;
     }
     return undefined;

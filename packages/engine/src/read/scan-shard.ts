@@ -77,6 +77,11 @@ export class ShardScan {
     return step;
   }
 
+  /** As `ShardCursor.resumeReadAhead`, before the first load. */
+  resumeReadAhead(): void {
+    this.#leg.sources.resumeReadAhead();
+  }
+
   /** Loads what the last fill was blocked on. */
   async load(signal?: AbortSignal): Promise<void> {
     const leg = this.#leg;

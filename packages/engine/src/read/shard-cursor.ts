@@ -125,6 +125,12 @@ export class ShardCursor {
     return this.#inputs;
   }
 
+  /** Lets its inputs read ahead as much, together, as the scan has come through in other shards. */
+  resumeReadAhead(): void {
+    const blocks = Math.floor(this.#report.blocksRead / this.#inputs.length);
+    if (blocks > 1) for (const input of this.#inputs) input.resumeReadAhead(blocks);
+  }
+
   /** Lets go of all files and completes the report. */
   close(): void {
     for (const input of this.#inputs) {

@@ -1,11 +1,12 @@
 /** Range deletes in several indexes: they answer as one index of all does, and the indexes are few. */
+import { systemClock } from '@clortho/base';
 import { RangeDeleteIndex } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { RangeDelete } from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { RangeDeleteUnion } from '../../src/read/range-delete-union.ts';
-import { rangeDeletesOf } from '../../src/read/range-deletes.ts';
+import { loadRangeDeletes, rangeDeletesOf } from '../../src/read/range-deletes.ts';
 import type { Tables } from '../../src/view/tables.ts';
 
 const KEYS = 24;
@@ -34,21 +35,22 @@ it('a union covers as far as one index does, and claims no later deletion than t
   fc.assert(property);
 });
 
-it('many files have few indexes, and each range delete goes into few', () => {
+it('many files have few indexes, and each range delete goes into few', async () => {
   const [FILES, EACH] = [400, 64];
   const rangeDeletes = Array.from({ length: EACH }, (_, at): RangeDelete => {
     return { start: keyOf(2 * at), end: keyOf(2 * at + 1), timestamp: 1 };
   });
-  const tables = { get: () => ({ rangeDeletes }) } as unknown as Tables;
-  const of = vi.spyOn(RangeDeleteIndex, 'of');
+  const tables = { open: () => Promise.resolve({ rangeDeletes }), clock: systemClock } as unknown as Tables;
+  const of = vi.spyOn(RangeDeleteIndex, 'inSteps');
   const locate = vi.spyOn(RangeDeleteIndex.prototype, 'locate');
   for (let delta: FileEntry[] = []; delta.length < FILES; locate.mockClear()) {
     delta = [{ rangeDeletes: EACH, lower: keyOf(0) } as FileEntry, ...delta];
-    (rangeDeletesOf(tables, delta) as RangeDeleteUnion).locate(keyOf(0), 0, 2);
+    ((await loadRangeDeletes(tables, delta)) as RangeDeleteUnion).locate(keyOf(0), 0, 2);
     expect(locate.mock.calls.length).toBeLessThanOrEqual(8);
   }
   const indexed = of.mock.calls.reduce((sum, [given]) => sum + [...given].length, 0);
   vi.restoreAllMocks();
+  expect(indexed).toBeGreaterThanOrEqual(FILES * EACH);
   expect(indexed).toBeLessThan(20 * FILES * EACH);
 });
 

@@ -6,7 +6,7 @@
  *                 is, asks for the next one as soon as it has one
  *
  * A stretch grows only as its cursor moves on from a block that had to be loaded into one that has to be: seeks, and blocks
- * that are in memory, begin again with one block. So a scan reads at most twice what it needs.
+ * that are in memory, begin again with one block. So a scan reads at most twice what it needs. One that comes from other files may say how far it has come.
  *
  * Invariants:
  * - A block of a growing stretch enters the cache when the cursor comes to it, decoded once.
@@ -23,6 +23,8 @@ import type { Reading, Stretch } from './joined-reads.ts';
 export class ReadAhead {
   /** How much a growing stretch has at most, if that is less than the file allows. */
   bytesMax: number = Number.POSITIVE_INFINITY;
+  /** About how many blocks the next stretch has if it begins anew; the one after it has one. */
+  firstBlocks = 0;
   readonly #index: BlockIndex;
   readonly #blocks: BlockReader;
   /** The size of stretches that do not grow; 0 for those that do. */
@@ -108,6 +110,7 @@ export class ReadAhead {
     const bytes = index.offsetAt(Math.max(from, to)) - index.endAt(Math.min(from, to));
     if (this.#bytesFixed === 0 && bytes <= this.#blocks.readAheadBytesMax) return false;
     this.#windowBytes = 0;
+    this.firstBlocks = 0;
     return true;
   }
 
@@ -175,13 +178,21 @@ export class ReadAhead {
     if (this.#shared !== undefined) this.#blocks.release(this.#shared);
     this.#shared = undefined;
     this.#last = undefined;
+    this.firstBlocks = 0;
     this.#first = first;
     this.#end = end;
     this.#bytes = bytes;
   }
 
+  /** Returns what so many blocks of the file take on average: its last one may have a single row. */
+  #bytesOf(blocks: number): number {
+    const all = this.#index.blocks;
+    return blocks === 0 ? 0 : (blocks * this.#index.endAt(all - 1)) / all;
+  }
+
   #nextWindowBytes(from: number | undefined): number {
     const wasLoaded = from !== undefined && from >= this.#first && from < this.#end;
-    return wasLoaded ? Math.min(2 * this.#windowBytes, this.#blocks.readAheadBytesMax, this.bytesMax) : 0;
+    const bytes = wasLoaded ? 2 * this.#windowBytes : this.#bytesOf(this.firstBlocks);
+    return Math.min(bytes, this.#blocks.readAheadBytesMax, this.bytesMax);
   }
 }

@@ -249,6 +249,11 @@ export class SstCursor implements BlockCursor {
     this.#ahead.bytesMax = bytes;
   }
 
+  /** Has the next load take about so many blocks, not one: for a scan that has come through as many in other files. */
+  resumeReadAhead(blocks: number): void {
+    this.#ahead.firstBlocks = blocks;
+  }
+
   /**
    * Gives the cursor back: it must not be used afterwards, nor released again. What its positions showed stays valid. A load that is
    * under way fails with `CLORTHO_CLOSED`.
