@@ -439,3 +439,10 @@ describe('what a family remembers of its functions', () => {
     ]).toEqual(['none', 'none', 'CLORTHO_INVALID', 'CLORTHO_INVALID']);
   });
 });
+
+it('families that are created at once take a swap each', async () => {
+  await using store = await open('memory:');
+  const before = (await store.stats()).registers.swaps;
+  await Promise.all(Array.from({ length: 30 }, (_, number) => store.createFamily(`f${number}`)));
+  expect((await store.stats()).registers.swaps - before).toBe(30);
+});

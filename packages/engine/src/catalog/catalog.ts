@@ -28,6 +28,8 @@ export class Catalog {
   readonly #store: string;
   readonly #options: Map<string, FamilyOptions>;
   readonly #binding = limiter(1);
+  /** Side by side, all but one would lose their race, again and again. */
+  readonly #creating = limiter(1);
   readonly #byName = new Map<string, Family>();
   readonly #byNumber = new Map<number, Family>();
 
@@ -108,7 +110,7 @@ export class Catalog {
         if (known === undefined) missing.push([name, options]);
         else await this.#rebind(known, options);
       }
-      if (missing.length === 0 || (await this.#tryCreate(missing))) return;
+      if (missing.length === 0 || (await this.#creating.run(() => this.#tryCreate(missing)))) return;
     }
   }
 

@@ -29,6 +29,7 @@ import {
   Rounds,
   randomFraction,
   type Steps,
+  shared,
   throwIfAborted,
 } from '@clortho/base';
 import {
@@ -166,6 +167,7 @@ export class Committer {
     this.#answers = new Answers(this.#clock);
     this.#encoder = new RowEncoder(this.#clock, this.#random, context.blockBytes);
     this.#room = budget(context.queueBytes);
+    shared(this.#abandoned.signal); // Every upload listens to it.
   }
 
   /** The bytes of all files that were committed. */

@@ -19,6 +19,7 @@ import {
   type ShardState,
 } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
+import { overlapping } from '../overlapping.ts';
 import { type Held, type HeldReader, pinnedTimes } from '../snapshot/held.ts';
 import { type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -26,6 +27,7 @@ import { changeShards } from './change-shards.ts';
 
 /** Each takes 14 bytes of a head, and all heads are read in one call: with more, the store might not be opened again. */
 const HORIZONS_MAX = 100_000;
+const SHARDS_AT_ONCE = 16;
 
 /** What truncation freed. */
 export interface TruncateResult {
@@ -76,9 +78,9 @@ export async function truncateHistory(
   const { shards } = keeper.view;
   const pins = await held.read();
   const byShard: (readonly FileEntry[])[] = [];
-  if (!pins.everything) {
-    for (const { head } of shards) byShard.push(await dropInShard(context, head, pins, droppable));
-  }
+  await overlapping(pins.everything ? 0 : shards.length, SHARDS_AT_ONCE, async (position) => {
+    byShard[position] = await dropInShard(context, (shards[position] as ShardState).head, pins, droppable);
+  });
   const dropped = byShard.flat();
   const after = await held.read();
   const isFree = !after.everything && after.pins.length === 0;
