@@ -161,24 +161,6 @@ describe('writes to a place where compaction has fallen behind', () => {
     await Promise.all([delayed, stopped]);
   });
 
-  it('go on, delayed, while a snapshot that nobody will finish holds everything', async () => {
-    const [clock, backends, gate] = [virtualClock(), newBackends(), newGate()];
-    const objects = hookedObjects(backends.objects, (call, key) =>
-      call === 'put' && key.startsWith('pin/') ? gate.wait() : undefined,
-    );
-    const quiet = { compaction: 'manual', refreshMs: 1e9 } as const;
-    const dying = await open('memory:', { ...quiet, ...backends, objects, clock: virtualClock() });
-    const snapshot = dying.snapshot();
-    await gate.reached;
-    const store = await open('memory:', { ...backends, clock, tuning, refreshMs: 1e9 });
-    for (let index = 0; index < 40; index += 1)
-      expect([index, await isDoneWithin(clock, store.put(`k${index}`, 'v'), 2000)]).toEqual([index, true]);
-    expect((await store.stats()).compaction.jobs).toBe(0);
-    gate.open();
-    await (await snapshot).close();
-    await Promise.all([dying.close(), store.close()]);
-  });
-
   it('are let through when the store is closed', async () => {
     const gate = newGate();
     const { store, clock } = await storeWith(() => gate.wait());

@@ -5,7 +5,8 @@
  *                                      job 2 ──► commit        told to its strategy, which plans around it
  *
  * Invariants:
- * - Horizons come from the heads, and what is held is read after them: a job drops nothing that a snapshot needs.
+ * - Horizons come from the heads, and what is held is read after them: a job drops nothing that a snapshot needs. While everything is held,
+ *   runs are merged all the same, and nothing is dropped.
  * - A job that fails does not come back at once: its place waits, longer with every failure, and others go on.
  * - Large work leaves a thread to small merges of what was just written, if there are several.
  * - Work is planned one place after the other, each on the newest view: two jobs never take the same keys of a file.
@@ -26,6 +27,7 @@ import {
   executeMerge,
   inputsOf,
   type MergeProgress,
+  NOTHING,
   type Plan,
   type Strategy,
   underWay,
@@ -47,7 +49,7 @@ import type { Metrics } from '../metrics/metrics.ts';
 import { observedJob } from '../metrics/observed-job.ts';
 import type { StoreEvent, TimeMode, Tuning } from '../options.ts';
 import { Pace } from '../pace.ts';
-import { type HeldReader, pinnedTimes } from '../snapshot/held.ts';
+import type { HeldReader } from '../snapshot/held.ts';
 import { newestCommit, stateOfShard } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -58,10 +60,11 @@ import { CalmShards } from './calm-shards.ts';
 import { changeFiles, type JobContext, type MergeRunner, runMerge } from './compaction-job.ts';
 import { type CompactionCounts, type CompactionStats, countJob, NO_COUNTS } from './compaction-stats.ts';
 import { FAILURES_MAX, type FailingPlace, FailingPlaces } from './failing-places.ts';
+import { HELD_MS, type HorizonIn, KnownPins } from './known-pins.ts';
 import { type Place, placeKey } from './place.ts';
 import { RestingShards } from './resting-shards.ts';
 import { dueHorizon, retain } from './retain.ts';
-import { manualStrategyOf, smallStrategyOf, strategyOf } from './strategies.ts';
+import { keepingAll, manualStrategyOf, smallStrategyOf, strategyOf } from './strategies.ts';
 import { TrustedTime } from './trusted-time.ts';
 import { YieldedPlaces } from './yielded-places.ts';
 
@@ -86,6 +89,7 @@ export type CompactResult = Pick<CompactionStats, 'jobs' | 'drops' | 'moves' | '
 interface Job {
   readonly place: Place;
   readonly work: Work;
+  readonly isTiny: boolean;
   /** In microseconds. */
   readonly began: number;
   progress: MergeProgress;
@@ -102,6 +106,8 @@ interface Subject {
 /** How to look at a place for something to do. */
 interface Look {
   readonly place: Place;
+  /** It makes do with pins that were read lately, and with what can be done while everything is held. */
+  readonly isBackground: boolean;
   readonly strategy: Strategy;
   /** The strategy where only one more job may begin and others are under way; the same if absent. */
   readonly lastStrategy?: Strategy | undefined;
@@ -124,15 +130,16 @@ type Outcome = Job | 'nothing due' | 'under way' | 'held back' | 'all held';
 const START_MS = 50;
 /** How many jobs run at a time unless told otherwise: small merges of what was just written beside large ones. */
 const JOBS_MAX = 3;
+/** Beside those, so many that do little but wait for their requests: every commit may have written to hundreds of places. */
+const TINY_JOBS_MAX = 32;
+const TINY_BYTES_MAX = 256 * 1024;
 /** A thread each, as far as there are processors besides the one that the host runs on. Idle threads end. */
 const THREADS = Math.min(JOBS_MAX, Math.max(1, availableParallelism() - 1));
 /** After so long without a commit it is looked at what is worth doing while nobody writes, and then at times twice as far apart. */
 const REST_MS_MIN = 1000;
 const REST_LOOK_MS_MAX = 16_000;
-/** How long everything may be held before a waiting job looks again. */
-const HELD_MS = 50;
-/** A snapshot holds everything for as long as it takes to write a register twice; longer, if its process has died meanwhile. */
-const HELD_MS_MAX = 1000;
+/** How often a place is looked at that is left to another process although runs have piled up. */
+const TENDED_LOOK_MS = 25;
 
 /** See the module. */
 export class Compactor {
@@ -144,11 +151,13 @@ export class Compactor {
   readonly #stop = new AbortController();
   readonly #failing: FailingPlaces;
   readonly #yielded: YieldedPlaces;
+  readonly #pins: KnownPins;
   readonly #calm: CalmPlaces;
   readonly #calmShards: CalmShards;
   readonly #resting: RestingShards;
   /** Wakes when nobody has written for long enough somewhere. */
   readonly #alarm: Alarm;
+  readonly #refreshAlarm: Alarm;
   readonly #jobs = new Set<Job>();
   #counts: CompactionCounts = NO_COUNTS;
   #lastError: string | undefined;
@@ -156,8 +165,6 @@ export class Compactor {
     () => this.#isDirty && !this.#stop.signal.aborted,
     () => this.#lookEverywhere(),
   );
-  /** Since when everything is held although something is due; by the monotonic clock. */
-  #heldSince: number | undefined;
   #isStarted = false;
   /** Something may be due that the background has not seen. */
   #isDirty = false;
@@ -179,7 +186,10 @@ export class Compactor {
     this.#calmShards = new CalmShards(this.#clock);
     this.#resting = new RestingShards(this.#clock);
     this.#alarm = new Alarm(this.#clock, () => this.#wake());
+    // The refresher tells of refreshes that keep failing.
+    this.#refreshAlarm = new Alarm(this.#clock, () => void keeper.refresh().catch(() => undefined));
     this.#failing = new FailingPlaces(this.#clock);
+    this.#pins = new KnownPins(context.held, this.#clock);
     this.#yielded = new YieldedPlaces(this.#clock, manifest.random);
     // Or the runs that wait for the large merges would be what reads have to look at.
     const mergesPerThread = Math.ceil((tuning.jobs ?? JOBS_MAX) / threads);
@@ -219,9 +229,8 @@ export class Compactor {
     return oldest?.began;
   }
 
-  /** Tells whether compaction keeps failing in a place, or is kept from it for long. */
+  /** Tells whether compaction keeps failing in a place. */
   isFailing(shard: number, family: string): boolean {
-    if (this.#heldSince !== undefined && this.#clock.monotonic() - this.#heldSince > HELD_MS_MAX) return true;
     return this.#failing.list().some((place) => place.shard === shard && place.family === family);
   }
 
@@ -249,6 +258,7 @@ export class Compactor {
   async close(): Promise<void> {
     this.#stop.abort();
     this.#alarm.stop();
+    this.#refreshAlarm.stop();
     this.#poke();
     await Promise.all([this.#background.rest(), this.#manual, this.#pool?.close()]);
     await Promise.all([...this.#jobs].map(({ ended }) => ended));
@@ -293,6 +303,7 @@ export class Compactor {
     };
     const look: Look = {
       place,
+      isBackground: false,
       strategy: manualStrategyOf(place.family, this.#context.tuning),
       subjectOf: (state) => ({ files: allOf(state, place.family) }),
       now: () => this.#time.asked,
@@ -398,6 +409,7 @@ export class Compactor {
       if (this.#isYielded(place)) return;
       const outcome = await this.#next({
         place,
+        isBackground: true,
         strategy,
         lastStrategy: smallStrategyOf(family, this.#context.tuning),
         subjectOf: (state) => {
@@ -419,9 +431,9 @@ export class Compactor {
         },
         signal,
       });
-      if (outcome === 'all held') await this.#clock.sleep(HELD_MS, signal);
+      if (outcome === 'all held') this.#alarm.set(HELD_MS);
       // There may be more to do beside a job that was begun.
-      if (outcome === 'all held' || typeof outcome === 'object') this.#isDirty = true;
+      if (typeof outcome === 'object') this.#isDirty = true;
     } catch (error) {
       onFailure(undefined, error);
     }
@@ -435,10 +447,15 @@ export class Compactor {
     const { record } = place.family;
     const delta = stateOfShard(keeper.view, place.shard)?.files.get(record.number)?.delta ?? [];
     const { runs, bytes } = dueOf(delta, record, tuning);
-    if (runs >= (tuning.runsSoft ?? RUNS[record.kind].soft)) return false;
-    if (bytes >= (tuning.debtBytesSoft ?? BYTES.soft)) return false;
-    if (record.kind === 'kv' && roomOf(delta, tuning.runsHard ?? RUNS.kv.hard, tuning) <= 0) return false;
-    this.#alarm.set(leftMs);
+    const isFull = record.kind === 'kv' && roomOf(delta, tuning.runsHard ?? RUNS.kv.hard, tuning) <= 0;
+    const isPiledUp =
+      isFull ||
+      runs >= (tuning.runsSoft ?? RUNS[record.kind].soft) ||
+      bytes >= (tuning.debtBytesSoft ?? BYTES.soft);
+    if (!this.#yielded.isTended(place, delta) && isPiledUp) return false;
+    // Writers who are stopped lose no races, by which they would see that there is room again.
+    if (isFull) this.#refreshAlarm.set(TENDED_LOOK_MS);
+    this.#alarm.set(isPiledUp ? TENDED_LOOK_MS : leftMs);
     return true;
   }
 
@@ -472,41 +489,57 @@ export class Compactor {
 
   async #plan(look: Look): Promise<Outcome> {
     const { place, signal } = look;
-    const { keeper, held: reader, tuning } = this.#context;
-    const jobsMax = tuning.jobs ?? JOBS_MAX;
-    while (this.#jobs.size >= jobsMax) {
-      await abortable(this.#change(), signal);
-      throwIfAborted(signal);
-    }
-    const state = stateOfShard(keeper.view, place.shard);
+    const strategy = (await this.#awaitRoom(signal)) ? (look.lastStrategy ?? look.strategy) : look.strategy;
+    const { view } = this.#context.keeper;
+    const state = stateOfShard(view, place.shard);
     if (state === undefined) return 'nothing due'; // Split or merged away.
-    const isLast = this.#jobs.size > 0 && this.#jobs.size === jobsMax - 1;
-    const strategy = isLast ? (look.lastStrategy ?? look.strategy) : look.strategy;
     const { files, restMicros } = look.subjectOf(state);
-    const now = look.now();
     // Of the same moment as the files: a job that ends while pins are read has its inputs among them.
     const running = this.#jobsIn(place).map((job) => job.work);
-    const taken = underWay([...running, ...look.leftAlone(state)]);
-    const decide = (pins: readonly number[]): Plan =>
-      strategy({ now, restMicros, ...judged(state, place.family, files, pins), ...taken });
+    const facts = {
+      now: look.now(),
+      restMicros,
+      ...judged(state, place.family, files, []),
+      ...underWay([...running, ...look.leftAlone(state)]),
+    };
     const pace = new Pace(this.#clock, 1);
-    if (decide([]).kind === 'nothing') {
+    const due = strategy(facts);
+    if (due.kind === 'nothing') {
       // What is due after the jobs that are under way shows when they end.
       if (strategy !== look.strategy || running.length > 0) return 'under way';
       look.onCalm?.(state, restMicros ?? 0);
       return 'nothing due';
     }
     if (pace.isDue()) await pace.pause();
-    const held = await reader.read();
-    throwIfAborted(signal);
-    if (held.everything) {
-      this.#heldSince ??= this.#clock.monotonic();
-      return 'all held';
+    const horizonIn: HorizonIn = (known) => judged(known, place.family, [], []).horizon;
+    const decide = (): Plan | 'all held' => {
+      const pins = this.#pins.of(state, horizonIn);
+      if (pins === 'all') return (look.isBackground && keepingAll(strategy, facts)) || 'all held';
+      return pins.length === 0 ? due : strategy({ ...facts, ...judged(state, place.family, files, pins) });
+    };
+    let work = look.isBackground && this.#pins.areKnown(state, horizonIn) ? decide() : NOTHING;
+    // Nobody would look again for a pin that is gone.
+    if (work !== 'all held' && work.kind === 'nothing') {
+      await this.#pins.read(view, signal);
+      work = decide();
     }
-    this.#heldSince = undefined;
-    const work = decide(pinnedTimes(held, place.shard));
+    throwIfAborted(signal);
+    if (work === 'all held') return work;
     if (work.kind !== 'nothing') return this.#begin(look, state, work);
     return running.length > 0 ? 'under way' : 'held back';
+  }
+
+  /** Waits until a job may begin; returns whether it is the last one that may, beside others. */
+  async #awaitRoom(signal: AbortSignal): Promise<boolean> {
+    const { jobs } = this.#context.tuning;
+    const jobsMax = jobs ?? JOBS_MAX;
+    for (;;) {
+      const tiny = jobs === undefined ? [...this.#jobs].filter(({ isTiny }) => isTiny).length : 0;
+      const others = this.#jobs.size - tiny;
+      if (others < jobsMax && tiny < TINY_JOBS_MAX) return others > 0 && others === jobsMax - 1;
+      await abortable(this.#change(), signal);
+      throwIfAborted(signal);
+    }
   }
 
   #begin(look: Look, state: ShardState, work: Work): Job {
@@ -520,7 +553,8 @@ export class Compactor {
     });
     const rowsTotal = inputsOf(work).reduce((sum, file) => sum + file.rows, 0);
     const progress = { rowsRead: 0, rowsTotal, bytesWritten: 0 };
-    const job: Job = { place: look.place, work, began, progress, ended };
+    const isTiny = inputsOf(work).reduce((sum, file) => sum + file.bytes, 0) <= TINY_BYTES_MAX;
+    const job: Job = { place: look.place, work, isTiny, began, progress, ended };
     this.#jobs.add(job);
     return job;
   }

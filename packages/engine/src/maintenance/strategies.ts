@@ -1,5 +1,6 @@
 /** The strategies of a family: what is remembered of it and how the store is tuned decide. */
 import {
+  type CompactionState,
   deltaStrategy,
   inputsOf,
   KV_DEFAULTS,
@@ -8,6 +9,7 @@ import {
   manualStrategy,
   NOTHING,
   type Strategy,
+  type Work,
 } from '@clortho/compaction';
 import type { Family } from '../catalog/family.ts';
 import type { Tuning } from '../options.ts';
@@ -38,6 +40,15 @@ export function smallStrategyOf(family: Family, tuning: Tuning): Strategy {
     const bytes = inputsOf(plan).reduce((sum, file) => sum + file.bytes, 0);
     return bytes > inputBytesMax ? NOTHING : plan;
   };
+}
+
+/**
+ * Returns what a strategy does for the runs of delta where nothing may be dropped, if anything. History is left as it is: its windows follow from the
+ * horizon.
+ */
+export function keepingAll(strategy: Strategy, state: CompactionState): Work | undefined {
+  const plan = strategy({ ...state, horizon: 0, pins: [] });
+  return plan.kind === 'move' || (plan.kind === 'merge' && plan.output !== 'history') ? plan : undefined;
 }
 
 function kvOptions({ record, hasFilter }: Family, tuning: Tuning): Parameters<typeof kvStrategy>[0] {

@@ -33,11 +33,11 @@ export class HeldReader {
   }
 
   /** Returns what is held at some moment during the call. */
-  async read(): Promise<Held> {
+  async read(signal?: AbortSignal): Promise<Held> {
     let everything = false;
     let sessions = 0;
     const pins: Pin[] = [];
-    for await (const register of this.#registers.list(PINS_PREFIX)) {
+    for await (const register of this.#registers.list(PINS_PREFIX, { signal })) {
       const held = decodePins(register.value, register.key);
       if (held.ended) {
         this.#seen.delete(register.key);

@@ -101,7 +101,7 @@ export class PinSession {
   }
 
   /**
-   * Waits if snapshots that overlap have held everything for long: nothing can be merged or deleted anywhere meanwhile, and callers who
+   * Waits if snapshots that overlap have held everything for long: nothing can be dropped or deleted anywhere meanwhile, and callers who
    * take one after the other would go on like that for ever.
    */
   #turnToHold(): Promise<void> | undefined {

@@ -1,10 +1,12 @@
 /** A process that compacts alone. */
-import { expect, it } from 'vitest';
-import { open } from '../../src/index.ts';
+import { randomBytes } from 'node:crypto';
+import { virtualClock } from '@clortho/testkit';
+import { describe, expect, it } from 'vitest';
+import { open, type Tuning } from '../../src/index.ts';
 import { hookedObjects, hookedRegisters, newBackends, newGate } from '../support/backends.ts';
 
 it('does not merge again what a job has merged while the pins were being read', async () => {
-  const backends = newBackends();
+  const [clock, backends] = [virtualClock(), newBackends()];
   const [merging, planning] = [newGate(), newGate()];
   let looks = 0;
   let isMerging = false;
@@ -20,11 +22,13 @@ it('does not merge again what a job has merged while the pins were being read', 
       isMerging = looks === 1;
       return looks === 2 ? planning.wait() : undefined;
     }),
+    clock,
     tuning: { threads: 0, deltaRuns: 2, headFileBytes: 0 },
   });
   const compaction = async () => (await store.stats()).compaction;
   for (const key of 'abc') await store.put(key, 'first');
   await merging.reached;
+  await clock.advance(1000); // Pins are read anew.
   for (const key of 'ab') await store.put(key, 'second');
   await planning.reached;
   merging.open();
@@ -32,4 +36,51 @@ it('does not merge again what a job has merged while the pins were being read', 
   planning.open();
   await expect.poll(() => compaction().then(({ jobs, lost }) => jobs + lost)).toBeGreaterThan(1);
   expect(await compaction()).toMatchObject({ lost: 0, failures: 0 });
+});
+
+describe('tiny merges of many places', () => {
+  const PLACES = 50;
+
+  /** Returns how many merges wait for their uploads at once, and how often pins were read for them. */
+  async function atOnce(tuning: Tuning, valueBytes: number): Promise<{ merges: number; lists: number }> {
+    const [backends, gate] = [newBackends(), newGate()];
+    const names = Array.from({ length: PLACES }, (_, number) => `f${number}`);
+    const families = Object.fromEntries(names.map((name) => [name, {}]));
+    const options = { families, tuning: { threads: 0, deltaRuns: 1, headFileBytes: 0, ...tuning } };
+    await using writer = await open('memory:', { ...options, ...backends, compaction: 'manual' });
+    for (const key of 'ab')
+      await writer.write(
+        names.map((family) => ({ type: 'put', key, value: randomBytes(valueBytes), family })),
+      );
+    const counts = { merges: 0, lists: 0 };
+    const clock = virtualClock();
+    await using store = await open('memory:', {
+      ...options,
+      clock,
+      objects: hookedObjects(backends.objects, (call) => {
+        counts.merges += call === 'put' ? 1 : 0;
+        return call === 'put' ? gate.wait() : undefined;
+      }),
+      registers: hookedRegisters(backends.registers, (call) => (counts.lists += call === 'list' ? 1 : 0)),
+    });
+    await clock.advance(100);
+    await gate.reached;
+    for (let turn = 0; turn < 500; turn += 1) await clock.advance(0);
+    const seen = { ...counts };
+    gate.open();
+    await expect.poll(async () => (await store.stats()).compaction.jobs, { timeout: 10_000 }).toBe(PLACES);
+    return seen;
+  }
+
+  it('wait for their requests side by side, after one look at the pins', async () => {
+    expect(await atOnce({}, 100)).toEqual({ merges: 32, lists: 1 });
+  });
+
+  it('are no more than the jobs that were asked for', async () => {
+    expect(await atOnce({ jobs: 4 }, 100)).toMatchObject({ merges: 4 });
+  });
+
+  it('are tiny', async () => {
+    expect(await atOnce({}, 150_000)).toMatchObject({ merges: 3 });
+  });
 });
