@@ -180,7 +180,7 @@ export interface Tuning {
   readonly baseBytes?: number | undefined;
   /** Merges into base of more than this are cut in keys into parts of about this size; 256 MiB. */
   readonly partBytes?: number | undefined;
-  /** Jobs of compaction that run at the same time; 3. Of several, one is kept for small merges of what was just written; without it, writers may wait for a large one. */
+  /** Jobs of compaction that run at the same time; 3, and 32 tiny ones beside them. Of several, one is kept for small merges of what was just written; without it, writers may wait for a large one. */
   readonly jobs?: number | undefined;
   /**
    * Commits to a family of a shard are delayed while its delta tier has more runs than the soft limit, and stopped from the
