@@ -339,6 +339,11 @@ describe.each([false, true])('a scan of many small files, backwards=%s', (revers
     expect(atOnce()).toBe(areShards ? 1 : 2);
   });
 
+  it('fetches little of a shard in which its limit ends', async () => {
+    const { store } = await newStore(true);
+    expect((await cost(store, 5 * EACH + 1)).bytes).toBeLessThan(5 * 270 * EACH + 40 * KIB);
+  });
+
   it.each([10, 1010, 2010, 5010])('fetches about twice what %i rows need at most', async (limit) => {
     const { store, atOnce } = await newStore(false);
     expect((await cost(store, limit)).bytes).toBeLessThan(2 * 265 * limit + 40 * KIB);

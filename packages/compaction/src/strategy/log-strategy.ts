@@ -107,6 +107,8 @@ function dueOfBacklog(runs: readonly Run[], options: LogOptions): Concatenation 
 
 /** Returns what is due in a closed window: all becomes final, but for runs that were merged twice and are large already. */
 function dueInClosed(runs: readonly Run[], options: LogOptions): Concatenation | undefined {
+  // Commits that are being merged would be left between final runs.
+  if (runs.some(({ level, isBusy }) => level === 0 && isBusy)) return undefined;
   const mayTake = ({ level, bytes }: Run): boolean =>
     level <= LEVEL_EARLY || (level < LEVEL_FINAL && 2 * bytes <= mergeBytesMax(options));
   const stretch = stretchesOf(runs, mayTake).find(({ neighbours }) => neighbours.length >= 2);

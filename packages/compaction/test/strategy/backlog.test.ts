@@ -121,11 +121,12 @@ describe('of a kv family', () => {
 
 describe('of a log', () => {
   it.each([
-    ['an open window', 5000, 20],
-    ['a closed one', 50_000, 1],
-  ])('commits are merged some at a time in %s', (_, upper, runs) => {
+    ['an open window', 1, 5000, 20],
+    ['a closed one', 1, 50_000, 1],
+    ['a closed one', 3, 50_000, 1],
+  ])('commits are merged some at a time in %s, by %i jobs', (_, jobs, upper, runs) => {
     const strategy = logStrategy({ windowMicros: 10_000 });
-    const { merges, files } = followed(strategy, equal(2000, MIB / 2), 1, { upper });
+    const { merges, files } = followed(strategy, equal(2000, MIB / 2), jobs, { upper });
     for (const merge of merges) expect(openBytesOf(merge)).toBeLessThanOrEqual(2 * OPEN_BYTES_MAX);
     expect(merges[0]).toMatchObject({ level: 1, run: 102 });
     expect(files).toHaveLength(runs);

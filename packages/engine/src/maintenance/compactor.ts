@@ -60,6 +60,7 @@ import { CalmShards } from './calm-shards.ts';
 import { changeFiles, type JobContext, type MergeRunner, runMerge } from './compaction-job.ts';
 import { type CompactionCounts, type CompactionStats, countJob, NO_COUNTS } from './compaction-stats.ts';
 import { FAILURES_MAX, type FailingPlace, FailingPlaces } from './failing-places.ts';
+import { isTinyWork, JOBS_MAX, type Room, roomFor } from './job-room.ts';
 import { HELD_MS, type HorizonIn, KnownPins } from './known-pins.ts';
 import { type Place, placeKey } from './place.ts';
 import { RestingShards } from './resting-shards.ts';
@@ -128,11 +129,6 @@ type Outcome = Job | 'nothing due' | 'under way' | 'held back' | 'all held';
 
 /** How long a store that was just opened leaves the processor to its first callers. */
 const START_MS = 50;
-/** How many jobs run at a time unless told otherwise: small merges of what was just written beside large ones. */
-const JOBS_MAX = 3;
-/** Beside those, so many that do little but wait for their requests: every commit may have written to hundreds of places. */
-const TINY_JOBS_MAX = 32;
-const TINY_BYTES_MAX = 256 * 1024;
 /** A thread each, as far as there are processors besides the one that the host runs on. Idle threads end. */
 const THREADS = Math.min(JOBS_MAX, Math.max(1, availableParallelism() - 1));
 /** After so long without a commit it is looked at what is worth doing while nobody writes, and then at times twice as far apart. */
@@ -489,7 +485,9 @@ export class Compactor {
 
   async #plan(look: Look): Promise<Outcome> {
     const { place, signal } = look;
-    const strategy = (await this.#awaitRoom(signal)) ? (look.lastStrategy ?? look.strategy) : look.strategy;
+    const room = await this.#awaitRoom(look);
+    if (room === 'elsewhere') return 'under way';
+    const strategy = room === 'last' ? (look.lastStrategy ?? look.strategy) : look.strategy;
     const { view } = this.#context.keeper;
     const state = stateOfShard(view, place.shard);
     if (state === undefined) return 'nothing due'; // Split or merged away.
@@ -514,7 +512,10 @@ export class Compactor {
     const horizonIn: HorizonIn = (known) => judged(known, place.family, [], []).horizon;
     const decide = (): Plan | 'all held' => {
       const pins = this.#pins.of(state, horizonIn);
-      if (pins === 'all') return (look.isBackground && keepingAll(strategy, facts)) || 'all held';
+      if (pins === 'all')
+        return (
+          (look.isBackground && keepingAll(strategy, facts, place.family, this.#context.tuning)) || 'all held'
+        );
       return pins.length === 0 ? due : strategy({ ...facts, ...judged(state, place.family, files, pins) });
     };
     let work = look.isBackground && this.#pins.areKnown(state, horizonIn) ? decide() : NOTHING;
@@ -529,14 +530,11 @@ export class Compactor {
     return running.length > 0 ? 'under way' : 'held back';
   }
 
-  /** Waits until a job may begin; returns whether it is the last one that may, beside others. */
-  async #awaitRoom(signal: AbortSignal): Promise<boolean> {
-    const { jobs } = this.#context.tuning;
-    const jobsMax = jobs ?? JOBS_MAX;
+  /** Waits until a job may begin. The background goes on to other shards instead, and comes back when a job ends. */
+  async #awaitRoom({ place, isBackground, signal }: Look): Promise<Exclude<Room, 'none'>> {
     for (;;) {
-      const tiny = jobs === undefined ? [...this.#jobs].filter(({ isTiny }) => isTiny).length : 0;
-      const others = this.#jobs.size - tiny;
-      if (others < jobsMax && tiny < TINY_JOBS_MAX) return others > 0 && others === jobsMax - 1;
+      const room = roomFor(place.shard, [...this.#jobs], this.#context.tuning);
+      if (room !== 'none' && (room !== 'elsewhere' || isBackground)) return room;
       await abortable(this.#change(), signal);
       throwIfAborted(signal);
     }
@@ -553,8 +551,7 @@ export class Compactor {
     });
     const rowsTotal = inputsOf(work).reduce((sum, file) => sum + file.rows, 0);
     const progress = { rowsRead: 0, rowsTotal, bytesWritten: 0 };
-    const isTiny = inputsOf(work).reduce((sum, file) => sum + file.bytes, 0) <= TINY_BYTES_MAX;
-    const job: Job = { place: look.place, work, isTiny, began, progress, ended };
+    const job: Job = { place: look.place, work, isTiny: isTinyWork(work), began, progress, ended };
     this.#jobs.add(job);
     return job;
   }

@@ -43,11 +43,19 @@ export function smallStrategyOf(family: Family, tuning: Tuning): Strategy {
 }
 
 /**
- * Returns what a strategy does for the runs of delta where nothing may be dropped, if anything. History is left as it is: its windows follow from the
- * horizon.
+ * Returns what a strategy of a `kv` family does for the runs of delta where nothing may be dropped, if anything. History is left as it is: its
+ * windows follow from the horizon. Operands stay in delta: base would get a whole value for each.
  */
-export function keepingAll(strategy: Strategy, state: CompactionState): Work | undefined {
-  const plan = strategy({ ...state, horizon: 0, pins: [] });
+export function keepingAll(
+  strategy: Strategy,
+  state: CompactionState,
+  family: Family,
+  tuning: Tuning,
+): Work | undefined {
+  const all = { ...state, horizon: 0, pins: [] };
+  let plan = strategy(all);
+  if (plan.kind === 'merge' && plan.output === 'base' && plan.inputs.some(({ merges }) => merges > 0))
+    plan = deltaStrategy(kvOptions(family, tuning))(all);
   return plan.kind === 'move' || (plan.kind === 'merge' && plan.output !== 'history') ? plan : undefined;
 }
 

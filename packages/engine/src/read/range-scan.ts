@@ -332,10 +332,17 @@ export class RangeScan {
       );
       // What a pruned scan does not show may be there all the same.
       this.#shard = new ShardScan(range, this.#options.prune === undefined ? this.#context.gaps : undefined);
-      if (this.#restarts === 0) this.#shard.resumeReadAhead();
+      if (this.#restarts === 0) this.#shard.resumeReadAhead(this.#blocksAhead());
       return this.#shard;
     }
     return undefined;
+  }
+
+  /** Returns for how many more blocks the scan is taken to go on: as many as it has come through, or as its limit lets it. */
+  #blocksAhead(): number {
+    const { blocksRead } = this.#report;
+    const { limit = 0 } = this.#options;
+    return limit > 2 * this.#left ? (blocksRead * this.#left) / (limit - this.#left) : blocksRead;
   }
 
   #leaveShard(): void {

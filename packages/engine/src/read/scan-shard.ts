@@ -78,8 +78,8 @@ export class ShardScan {
   }
 
   /** As `ShardCursor.resumeReadAhead`, before the first load. */
-  resumeReadAhead(): void {
-    this.#leg.sources.resumeReadAhead();
+  resumeReadAhead(blocks: number): void {
+    this.#leg.sources.resumeReadAhead(blocks);
   }
 
   /** Loads what the last fill was blocked on. */

@@ -125,10 +125,10 @@ export class ShardCursor {
     return this.#inputs;
   }
 
-  /** Lets its inputs read ahead as much, together, as the scan has come through in other shards. */
-  resumeReadAhead(): void {
-    const blocks = Math.floor(this.#report.blocksRead / this.#inputs.length);
-    if (blocks > 1) for (const input of this.#inputs) input.resumeReadAhead(blocks);
+  /** Lets its inputs read ahead so many blocks, together, for a scan that comes from another shard. */
+  resumeReadAhead(blocks: number): void {
+    const each = Math.floor(blocks / this.#inputs.length);
+    if (each > 1) for (const input of this.#inputs) input.resumeReadAhead(each);
   }
 
   /** Lets go of all files and completes the report. */

@@ -67,6 +67,23 @@ describe('while a snapshot that does not come to an end holds everything', () =>
     expect(await rows()).toBeLessThan(61);
     await close();
   });
+
+  it('operands stay in delta, and are merged there', async () => {
+    const families = { list: { merge: 'append', retention: { keepMs: 200 } } } as const;
+    const { store, clock, end, close } = await newScene({ families, tuning: { threads: 0, baseBytes: 1 } });
+    const list = store.family('list');
+    const tiers = async () =>
+      (await store.stats()).shards[0]?.families.find(({ family }) => family === 'list');
+    // Until it has a horizon, nothing is held back.
+    for (let index = 0; index < 40; index += 1) {
+      await list.merge('k', 'x');
+      await clock.advance(100);
+    }
+    expect((await tiers())?.delta.rows).toBeGreaterThan(30);
+    expect((await tiers())?.delta.runs).toBeLessThanOrEqual(11);
+    await end();
+    await close();
+  });
 });
 
 it('pins that were read serve for a second, and for no horizon that has moved since', async () => {

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { open, type Tuning } from '../../src/index.ts';
+import { open } from '../../src/index.ts';
 import { hookedObjects, hookedRegisters, newBackends, newGate } from '../support/backends.ts';
 
 it('does not merge again what a job has merged while the pins were being read', async () => {
@@ -42,15 +42,32 @@ describe('tiny merges of many places', () => {
   const PLACES = 50;
 
   /** Returns how many merges wait for their uploads at once, and how often pins were read for them. */
-  async function atOnce(tuning: Tuning, valueBytes: number): Promise<{ merges: number; lists: number }> {
+  async function atOnce({
+    shards = PLACES,
+    commits = 2,
+    rows = 1,
+    valueBytes = 1,
+    jobs = 0,
+  }): Promise<{ merges: number; lists: number }> {
     const [backends, gate] = [newBackends(), newGate()];
-    const names = Array.from({ length: PLACES }, (_, number) => `f${number}`);
-    const families = Object.fromEntries(names.map((name) => [name, {}]));
-    const options = { families, tuning: { threads: 0, deltaRuns: 1, headFileBytes: 0, ...tuning } };
-    await using writer = await open('memory:', { ...options, ...backends, compaction: 'manual' });
-    for (const key of 'ab')
+    const prefixes = Array.from({ length: shards }, (_, number) => `${100 + number}/`);
+    const names = Array.from({ length: PLACES / shards }, (_, number) => `f${number}`);
+    const options = {
+      families: Object.fromEntries(names.map((name) => [name, {}])),
+      tuning: { threads: 0, deltaRuns: 1, headFileBytes: 0, ...(jobs > 0 && { jobs }) },
+    };
+    await using writer = await open('memory:', {
+      ...options,
+      ...backends,
+      shards: prefixes.slice(1),
+      compaction: 'manual',
+    });
+    const keys = prefixes.flatMap((prefix) => Array.from({ length: rows }, (_, row) => prefix + row));
+    for (let commit = 0; commit < commits; commit += 1)
       await writer.write(
-        names.map((family) => ({ type: 'put', key, value: randomBytes(valueBytes), family })),
+        names.flatMap((family) =>
+          keys.map((key) => ({ type: 'put', key, value: randomBytes(valueBytes), family }) as const),
+        ),
       );
     const counts = { merges: 0, lists: 0 };
     const clock = virtualClock();
@@ -68,19 +85,21 @@ describe('tiny merges of many places', () => {
     for (let turn = 0; turn < 500; turn += 1) await clock.advance(0);
     const seen = { ...counts };
     gate.open();
-    await expect.poll(async () => (await store.stats()).compaction.jobs, { timeout: 10_000 }).toBe(PLACES);
+    await expect.poll(async () => (await store.stats()).compaction.jobs, { timeout: 30_000 }).toBe(PLACES);
     return seen;
   }
 
   it('wait for their requests side by side, after one look at the pins', async () => {
-    expect(await atOnce({}, 100)).toEqual({ merges: 32, lists: 1 });
+    expect(await atOnce({})).toEqual({ merges: 32, lists: 1 });
   });
 
-  it('are no more than the jobs that were asked for', async () => {
-    expect(await atOnce({ jobs: 4 }, 100)).toMatchObject({ merges: 4 });
-  });
-
-  it('are tiny', async () => {
-    expect(await atOnce({}, 150_000)).toMatchObject({ merges: 3 });
+  it.each([
+    ['are three in a shard', { shards: 2 }, 6],
+    ['are no more than the jobs that were asked for', { jobs: 4 }, 4],
+    ['have few bytes', { valueBytes: 40_000 }, 3],
+    ['have few rows', { rows: 600 }, 3],
+    ['have few files', { commits: 17 }, 3],
+  ])('%s', async (_, scene, merges) => {
+    expect(await atOnce(scene)).toMatchObject({ merges });
   });
 });
