@@ -103,14 +103,17 @@ describe('a large index', () => {
   it('is tried again after a file could not be read', async () => {
     const backends = newBackends();
     await (await newStore(backends)).close();
-    let gets = 0;
+    let isRefusing = false;
     const objects = hookedObjects(backends.objects, () => {
-      if (++gets === 3) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'refused');
+      if (isRefusing) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'refused');
     });
     await using store = await open('memory:', { ...backends, objects, readOnly: true });
-    gets = 0;
-    expect(await codeOf(() => store.get('z'))).toBe('CLORTHO_UNAVAILABLE');
-    expect(text(await store.get('z'))).toBe('there');
+    // The rows are at hand, and the range deletes are not.
+    await store.warm({ gte: 'z' });
+    isRefusing = true;
+    expect(await codeOf(() => rowsOf(store.scan()))).toBe('CLORTHO_UNAVAILABLE');
+    isRefusing = false;
+    expect(await rowsOf(store.scan())).toHaveLength(1);
   });
 });
 

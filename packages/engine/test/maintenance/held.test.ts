@@ -1,10 +1,13 @@
 /** Compaction beside snapshots: those that are there, and one that is being made, which may come to pin anything. */
 
+import type { Plan } from '@clortho/compaction';
 import type { ShardState } from '@clortho/manifest';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
+import type { Family } from '../../src/catalog/family.ts';
 import { type OpenOptions, open } from '../../src/index.ts';
 import { KnownPins } from '../../src/maintenance/known-pins.ts';
+import { keepingAll } from '../../src/maintenance/strategies.ts';
 import type { HeldReader } from '../../src/snapshot/held.ts';
 import { text } from '../support/answers.ts';
 import { hookedObjects, newBackends, newGate } from '../support/backends.ts';
@@ -66,6 +69,27 @@ describe('while a snapshot that does not come to an end holds everything', () =>
     await compacted;
     expect(await rows()).toBeLessThan(61);
     await close();
+  });
+
+  it('history is dropped soon after it has ended, though nothing else happens', async () => {
+    const families = { default: { retention: { keepMs: 200 } } };
+    const { clock, rows, end, close } = await newScene({
+      families,
+      tuning: { threads: 0, baseBytes: 1, historyBucketMs: 1000 },
+    });
+    await clock.advance(40_000);
+    expect(await rows()).toBe(61);
+    await end();
+    await clock.advance(100);
+    expect(await rows()).toBeLessThan(30);
+    await close();
+  });
+
+  it('History is not merged', () => {
+    const plan = { kind: 'merge', output: 'history', inputs: [] } as unknown as Plan;
+    expect(
+      keepingAll(() => plan, { files: [], horizon: 5, pins: [], upper: 9 }, {} as Family, {}),
+    ).toBeUndefined();
   });
 
   it('operands stay in delta, and are merged there', async () => {
