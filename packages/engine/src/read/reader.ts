@@ -197,20 +197,18 @@ export class Reader {
     keys: readonly Uint8Array[],
     signal?: AbortSignal,
   ): Promise<(FoundVersion | undefined)[]> {
-    const { turns } = this.#context;
-    const turn = turns.wait(1);
+    const turn = this.#context.turns.wait(1);
     if (turn !== undefined) await abortable(turn, signal);
     const now = this.#nowOf(family);
     return this.#restarting(view, signal, async (known) => {
       const found = new Array<FoundVersion | undefined>(keys.length);
-      const lookups = new Lookups(found, foundOf, turns, signal);
-      for (const [place, key] of keys.entries()) {
-        throwIfAborted(signal);
+      const targetOf = (key: Uint8Array): LookupTarget => {
         const state = stateOf(known, key);
-        const pause = lookups.add(this.#target(state, family, latestTime(state, now)), key, place);
-        if (pause !== undefined) await pause;
-      }
-      await lookups.finish();
+        return this.#target(state, family, latestTime(state, now));
+      };
+      const lookups = new Lookups(this.#context, targetOf, foundOf, found, signal);
+      for (const [place, key] of keys.entries()) lookups.add(key, place);
+      await lookups.run();
       return found;
     });
   }
@@ -438,21 +436,22 @@ export class Reader {
       const asOf = await this.#settle(view, options, keys);
       const values = new Array<OwnBytes | undefined>(keys.length);
       const { turns } = this.#context;
-      const lookups = new Lookups(values, this.#valueOf, turns, options.signal);
+      const targetOf = (key: Uint8Array): LookupTarget => {
+        const state = stateOf(asOf.view, key);
+        return this.#target(state, family, timeOf(state, family, asOf.timestamp, now));
+      };
+      const lookups = new Lookups(this.#context, targetOf, this.#valueOf, values, options.signal);
       let place = 0;
       for (const key of keys) {
         throwIfAborted(options.signal);
-        const state = stateOf(asOf.view, key);
-        const found = this.#peekAt(state, family, key, asOf.timestamp, now);
-        if (found !== NOT_RESIDENT) values[place] = found;
-        const pause =
-          found === NOT_RESIDENT
-            ? lookups.add(this.#target(state, family, timeOf(state, family, asOf.timestamp, now)), key, place)
-            : turns.goOn(1);
+        const found = this.#peekAt(stateOf(asOf.view, key), family, key, asOf.timestamp, now);
+        if (found === NOT_RESIDENT) lookups.add(key, place);
+        else values[place] = found;
         place += 1;
+        const pause = turns.goOn(1);
         if (pause !== undefined) await pause;
       }
-      await lookups.finish();
+      await lookups.run();
       return values;
     });
   }
