@@ -271,6 +271,20 @@ describe('a disk that fails', () => {
     expect(kinds.toSorted()).toEqual(expected);
   });
 
+  it('that turns out to be full has `warm` bring blocks into memory, and count those', async () => {
+    const scene = await newScene('committed');
+    await (await scene.open()).close();
+    const files = hookedFiles(refuse('ENOSPC', ['write']));
+    await using store = await scene.open({
+      diskCache: { directory: scene.directory, bytesMax: 32 * MIB, files },
+    });
+    const { bytes } = await store.warm();
+    const { objects, totals } = await store.stats();
+    expect(bytes).toBeLessThan(totals.delta.bytes + totals.current.bytes);
+    await expectAllRows(store);
+    expect((await store.stats()).objects.gets).toBe(objects.gets);
+  });
+
   it('changes no answer: a directory that is a file', async () => {
     const scene = await newScene('committed');
     const directory = join(scene.directory, 'file');

@@ -375,3 +375,24 @@ it('what statistics rule out is no gap', async () => {
   expect(await rowsOf(store.scan())).toEqual(['key/000500=a', 'z=b']);
   await store.close();
 });
+
+it('a scan starts over after the one file with range deletes came damaged', async () => {
+  const { objects, registers } = newBackends();
+  let damagedGets = 0;
+  await using store = await open('memory:', {
+    registers,
+    objects: hookedObjects(objects, (call) => {
+      if (call === 'get' && damagedGets-- > 0)
+        throw new ClorthoError('CLORTHO_CORRUPT', 'damaged on the way');
+    }),
+    tuning: { headFileBytes: 0, threads: 0 },
+    tableBytes: 0,
+    compaction: 'manual',
+  });
+  await store.write([
+    { type: 'deleteRange', start: 'a', end: 'b' },
+    { type: 'put', key: 'a', value: 'v' },
+  ]);
+  damagedGets = 1;
+  expect(await rowsOf(store.scan())).toEqual(['a=v']);
+});

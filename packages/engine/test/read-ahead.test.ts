@@ -152,8 +152,9 @@ describe('a scan', () => {
       objects: { ...hookedObjects(backends.objects, () => undefined), get },
     });
     for await (const _ of store.scan().chunks());
-    expect(most).toBeGreaterThan(128 * KIB);
-    expect(most * runs).toBeLessThanOrEqual(16 * MIB);
+    // Each run has two stretches: the one that is read, and the next.
+    expect(2 * most).toBeGreaterThan(128 * KIB);
+    expect(2 * most * runs).toBeLessThanOrEqual(16 * MIB);
     await store.close();
   });
 
@@ -259,6 +260,15 @@ describe('getMany of cold keys', () => {
     },
   );
 
+  it.each([0, 256 * KIB, 64 * MIB])(
+    'that are many, in any order, reads a block about once: cacheBytes=%i',
+    async (cacheBytes) => {
+      const random = seededRandom(2);
+      const rows = Array.from({ length: 20_000 }, () => randomBelow(random, ROWS));
+      expect((await costOfMany(rows, { cacheBytes })).bytes).toBeLessThan(ROWS * 145 + 20 * 33 * KIB);
+    },
+  );
+
   it('of more blocks than may be on their way joins neighbours all the same', async () => {
     const cost = await costOfMany(Array.from({ length: 290 }, (_, row) => 100 * ((37 * row) % 290)));
     expect(cost.bytes).toBeGreaterThan(100 * 32 * KIB);
@@ -348,5 +358,41 @@ describe.each([false, true])('a scan of many small files, backwards=%s', (revers
     const { store, atOnce } = await newStore(false);
     expect((await cost(store, limit)).bytes).toBeLessThan(2 * 265 * limit + 40 * KIB);
     expect(atOnce()).toBe(limit > 2 * EACH ? 2 : 1);
+  });
+});
+
+describe.each([false, true])('cold scans, backwards=%s', (reverse) => {
+  const [RUNS, EACH] = [40, 24];
+
+  /** Returns a cold store of runs that overlap, and how many round trips it has waited for. */
+  async function newStore(runs: number, rows: number) {
+    const backends = newBackends();
+    const families = { default: { codec: 'none' } } as const;
+    await using writer = await open('memory:', { ...quiet, ...backends, families });
+    const value = new Uint8Array(16 * KIB);
+    for (let run = 0; run < runs; run += 1)
+      await writer.write(
+        Array.from({ length: rows }, (_, row) => ({ type: 'put', key: keyOf(row * runs + run), value })),
+      );
+    const seen = { trips: 0 };
+    const objects = hookedObjects(backends.objects, async () => {
+      const trip = seen.trips + 1;
+      await systemClock.sleep(5);
+      seen.trips = Math.max(seen.trips, trip);
+    });
+    return { store: await open('memory:', { ...quiet, ...backends, objects }), seen };
+  }
+
+  it('of many runs do not wait for one after the other, and read nothing twice', async () => {
+    const { store, seen } = await newStore(RUNS, EACH);
+    const before = (await store.stats()).objects.bytesGot;
+    const keys = Array.from({ length: RUNS * EACH }, (_, row) => keyOf(row));
+    const found = await rowsOf(store.scan({ reverse }));
+    expect(found.map((row) => row.split('=', 1)[0])).toEqual(reverse ? keys.reverse() : keys);
+    const { objects, totals } = await store.stats();
+    // One after the other it takes three for each run.
+    expect(seen.trips).toBeLessThan(1.5 * RUNS);
+    expect(objects.bytesGot - before).toBe(totals.delta.bytes);
+    await store.close();
   });
 });

@@ -124,6 +124,23 @@ describe('warming a store', () => {
     }
   });
 
+  it('pushes nothing out of memory either where two calls run side by side', async () => {
+    await using store = await open('memory:', { ...quiet, ...(await newScene()), cacheBytes: MIB });
+    await Promise.all([store.warm({ lt: keyOf(ROWS / 2) }), store.warm({ gte: keyOf(ROWS / 2) })]);
+    const { blockCache } = await store.stats();
+    expect(blockCache.evictions).toBe(0);
+    expect(blockCache.bytes).toBeGreaterThan(MIB / 2);
+  });
+
+  it('brings a part of a file that is larger than the disk', async () => {
+    const backends = newBackends();
+    await using writer = await open('memory:', { ...quiet, ...backends, tuning: { threads: 0 } });
+    await writer.write(Array.from({ length: ROWS }, (_, row) => put(row)));
+    const diskCache = { directory: await temporaryDirectory(), bytesMax: 3 * MIB };
+    await using store = await open('memory:', { ...quiet, ...backends, diskCache });
+    expect(await store.warm()).toEqual({ files: 1, bytes: expect.toSatisfy((bytes: number) => bytes > MIB) });
+  });
+
   it('stops before the disk is full', async () => {
     const scene = await newScene();
     const diskCache = { directory: await temporaryDirectory(), bytesMax: MIB + 300 * 1024 };

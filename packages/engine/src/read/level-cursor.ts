@@ -5,7 +5,7 @@
  * - At most one file is under the cursor. A file is opened only when a move comes to it, or to the one before once a whole one was passed.
  * - Reading ahead goes on from file to file, by as many blocks as were passed.
  */
-import { abortable, compareBytes } from '@clortho/base';
+import { compareBytes } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import {
   BLOCKED,
@@ -127,7 +127,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
 
   async load(signal?: AbortSignal): Promise<Step> {
     const next = this.#filesLeft > 1 ? this.#files[this.#index + (this.#forward ? 1 : -1)] : undefined;
-    if (next !== undefined) this.#tables.openAhead(next);
+    if (next !== undefined) this.#tables.openAhead(next, signal);
     if (this.#cursor !== undefined) {
       this.#cursor.limitReadAhead(this.#readAheadBytesMax);
       if (this.#isResuming) this.#cursor.resumeReadAhead(this.#blocksPassed);
@@ -135,8 +135,13 @@ export class LevelCursor extends ShownRow implements BlockCursor {
       return this.#arrive(await this.#cursor.load(signal));
     }
     const file = this.#files[this.#index] as FileEntry;
-    this.#cursor = cursorWithin(await abortable(this.#tables.open(file), signal), file, this.#mayMatch);
+    this.#cursor = cursorWithin(await this.#tables.open(file, signal), file, this.#mayMatch);
     return this.#arrive(this.#entering(this.#cursor));
+  }
+
+  /** As {@link SstCursor.prefetch}, within the file under the cursor. */
+  prefetch(signal?: AbortSignal): void {
+    this.#cursor?.prefetch(signal);
   }
 
   /** As {@link SstCursor.limitReadAhead}, in every file. */

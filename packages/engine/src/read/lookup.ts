@@ -11,7 +11,7 @@
  * - A file is opened only if its key range and its times allow the key, and read only if its filter does.
  * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
  */
-import { abortable, EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
+import { EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
@@ -129,9 +129,9 @@ export class Lookup {
   /** Loads what the last step was blocked on. Where it `isAlone` to want a block, it may take no more of it than its own rows. */
   async load(isAlone: boolean, signal?: AbortSignal): Promise<void> {
     if (this.#opening !== undefined) {
-      const opening = this.#open().tables.open(this.#opening);
-      this.#openAhead();
-      this.#opened = await abortable(opening, signal);
+      const opening = this.#open().tables.open(this.#opening, signal);
+      this.#openAhead(signal);
+      this.#opened = await opening;
     } else if (this.#cursor !== undefined)
       this.#step = await (isAlone ? this.#cursor.loadKey(signal) : this.#cursor.load(signal));
   }
@@ -168,13 +168,13 @@ export class Lookup {
   }
 
   /** Has the next files of the tier opened: a key that was in none of so many is not likely to be in the next one. */
-  #openAhead(): void {
+  #openAhead(signal: AbortSignal | undefined): void {
     const { tables, time } = this.#open();
     let left = this.#sorted ? 0 : Math.min(this.#asked, OPENINGS_AHEAD_MAX);
     for (let at = this.#next; at < this.#tier.length && left > 0; at += 1) {
       const file = this.#tier[at] as FileEntry;
       if (!this.#mayHold(file, time)) continue;
-      tables.openAhead(file);
+      tables.openAhead(file, signal);
       left -= 1;
     }
   }

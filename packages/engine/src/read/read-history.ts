@@ -101,7 +101,7 @@ async function cursorsFor(
     for (let others = at < AT_ONCE_MAX ? undefined : turn?.(); others !== undefined; others = turn?.())
       await abortable(others, signal);
     throwIfAborted(signal);
-    const sst = await abortable(tables.open(holding[at] as FileEntry), signal);
+    const sst = await tables.open(holding[at] as FileEntry, signal);
     if (sst.mayContain(hash.low, hash.high)) found[at] = sst;
   });
   const cursors = found.flatMap((sst) => sst?.cursor() ?? []);

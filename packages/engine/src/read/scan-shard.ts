@@ -22,6 +22,7 @@ import {
 } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, ROW, type Step } from '@clortho/sst';
+import { allEnded } from '../finishes-within.ts';
 import type { GatheredRows } from './gathered-rows.ts';
 import { HiddenKeys } from './hidden-keys.ts';
 import type { KnownGaps } from './known-gaps.ts';
@@ -83,13 +84,10 @@ export class ShardScan {
   }
 
   /** Loads what the last fill was blocked on. */
-  async load(signal?: AbortSignal): Promise<void> {
-    const leg = this.#leg;
-    const rules = this.#rules === undefined ? this.#loadRules(signal) : undefined;
-    // Heard of below, unless the cursor fails: that is waited for in any case, because it must not be let go of while it loads.
-    rules?.catch(() => undefined);
-    if (leg.step === BLOCKED) leg.step = await leg.cursor.load(signal);
-    await rules;
+  load(signal?: AbortSignal): Promise<void> {
+    if (this.#rules !== undefined) return this.#loadRows(signal);
+    // A cursor must not be let go of while it loads, and who starts over must not find the load of range deletes that is about to fail.
+    return allEnded([this.#loadRules(signal), this.#loadRows(signal)]);
   }
 
   /** Returns the key that comes next, a copy; `undefined` where that is not known yet. */
@@ -178,6 +176,13 @@ export class ShardScan {
     const leg = new ScanLeg(this.#range, interval, floor);
     this.#leg.sources.close();
     this.#leg = leg;
+  }
+
+  async #loadRows(signal: AbortSignal | undefined): Promise<void> {
+    const leg = this.#leg;
+    if (leg.step !== BLOCKED) return;
+    leg.sources.willLoad(signal);
+    leg.step = await leg.cursor.load(signal);
   }
 
   async #loadRules(signal: AbortSignal | undefined): Promise<void> {

@@ -27,7 +27,7 @@ import {
   type Turn,
 } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
-import { CURSORS_AHEAD_MAX, type Tables } from '../view/tables.ts';
+import type { Tables } from '../view/tables.ts';
 import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
 import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { LevelCursor, leaveFile } from './level-cursor.ts';
@@ -36,6 +36,9 @@ import { isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
 
 /** Files beyond so many are first looked into by their seeks, which take turns: that decodes an index. */
 const AT_ONCE_MAX = 32;
+/** A scan that has loaded so often is taken for a long one: from then on, with every load, so many inputs may ask for what they need next. */
+const PREFETCH_FROM_LOADS = 12;
+const PREFETCHES_PER_LOAD = 32;
 
 const NO_FILES: readonly FileEntry[] = [];
 const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
@@ -79,6 +82,10 @@ export class ShardCursor {
   /** Whether only files of Current are read: then no key has more than one row. */
   readonly isCurrentOnly: boolean;
   #inputs = NO_INPUTS;
+  /** How often it was blocked, and how often inputs were told to prefetch, one after the other. */
+  #loads = 0;
+  #prefetches = 0;
+  readonly #tables: Tables;
   readonly #report: PruneReport;
   readonly #mayMatch: MayMatch | undefined;
 
@@ -110,14 +117,13 @@ export class ShardCursor {
     }
     this.hidden = hidden;
     this.isCurrentOnly = delta.length === 0 && history.length === 0;
+    this.#tables = tables;
     this.#report = report;
     this.#mayMatch = mayMatch;
-    this.#addAll(tables, delta);
-    if (current.length > 0 && isOneLane(files.current)) this.#add(tables, current as Readonly<Lane>);
-    else this.#addAll(tables, current);
-    this.#addAll(tables, history);
-    if (this.#inputs.length > CURSORS_AHEAD_MAX)
-      for (const input of this.#inputs) input.limitReadAhead(tables.readAheadShare(this.#inputs.length));
+    this.#addAll(delta);
+    if (current.length > 0 && isOneLane(files.current)) this.#add(current as Readonly<Lane>);
+    else this.#addAll(current);
+    this.#addAll(history);
   }
 
   /** What is to be merged. */
@@ -131,6 +137,17 @@ export class ShardCursor {
     if (each > 1) for (const input of this.#inputs) input.resumeReadAhead(each);
   }
 
+  /** Is told before every load. A merge waits for one input at a time: the others would each make it wait in turn. */
+  willLoad(signal: AbortSignal | undefined): void {
+    const [inputs, tables] = [this.#inputs, this.#tables];
+    if (this.#loads === 0)
+      for (const input of inputs) input.limitReadAhead(tables.readAheadShare(inputs.length));
+    this.#loads += 1;
+    if (this.#loads < PREFETCH_FROM_LOADS || inputs.length === 1) return;
+    for (let left = Math.min(inputs.length, PREFETCHES_PER_LOAD); left > 0 && !tables.isBusy; left -= 1)
+      inputs[this.#prefetches++ % inputs.length]?.prefetch(signal);
+  }
+
   /** Lets go of all files and completes the report. */
   close(): void {
     for (const input of this.#inputs) {
@@ -142,11 +159,12 @@ export class ShardCursor {
     }
   }
 
-  #addAll(tables: Tables, files: readonly FileEntry[]): void {
-    if (files.length > 0) for (const lane of lanesOf(files)) this.#add(tables, lane);
+  #addAll(files: readonly FileEntry[]): void {
+    if (files.length > 0) for (const lane of lanesOf(files)) this.#add(lane);
   }
 
-  #add(tables: Tables, lane: Readonly<Lane>): void {
+  #add(lane: Readonly<Lane>): void {
+    const tables = this.#tables;
     // A file that is open needs nobody to open it.
     const isNear = lane.length === 1 && (this.#inputs.length < AT_ONCE_MAX || tables.isRead(lane[0]));
     const sst = isNear ? tables.get(lane[0]) : undefined;

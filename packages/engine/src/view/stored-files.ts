@@ -58,6 +58,8 @@ export interface MergeRead {
 
 /** How long pages that wait to be written keep a store from being closed. */
 const SETTLE_MS_MAX = 10_000;
+/** Half of the connections that there are to S3 by default. */
+const BUSY_READS = 32;
 
 /** See the module. */
 export class StoredFiles {
@@ -66,6 +68,7 @@ export class StoredFiles {
   /** Files that are being removed from disk: who wants them meanwhile waits, and finds nothing there. */
   readonly #leaving = new Map<string, Promise<void>>();
   readonly #close = new AbortController();
+  #reads = 0;
 
   /** Borrows the object store, and takes over the disk. */
   constructor(context: StoredFilesContext) {
@@ -83,6 +86,11 @@ export class StoredFiles {
     return this.#context.objects.releasesBytes === true;
   }
 
+  /** Whether so many reads are under way that one which nobody waits for yet would hold up others. */
+  get isBusy(): boolean {
+    return this.#reads >= BUSY_READS;
+  }
+
   /** The counters of the cache on disk, if there is one. */
   get diskStats(): DiskCacheStats | undefined {
     return this.#context.disk?.stats();
@@ -98,15 +106,13 @@ export class StoredFiles {
   async read(file: StoredFile, offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array> {
     if (file.content !== undefined) return file.content.subarray(offset, offset + length);
     const { disk } = this.#context;
-    if (disk === undefined) return this.#get(file.id, offset, length, signal);
-    await this.#leaving.get(file.id);
-    const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted);
+    this.#reads += 1;
     try {
-      return await abortable(disk.read(this.#cached(file), offset, length, fetch, signal), signal);
-    } catch (error) {
-      if (error instanceof VanishedFile || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
-      // A page is more than was asked for: the object may be whole where it matters.
-      return this.#get(file.id, offset, length, signal);
+      return await (disk === undefined
+        ? this.#get(file.id, offset, length, signal)
+        : this.#readThrough(disk, file, offset, length, signal));
+    } finally {
+      this.#reads -= 1;
     }
   }
 
@@ -137,22 +143,16 @@ export class StoredFiles {
     return disk !== undefined;
   }
 
-  /** Brings a range of a file to disk and returns how many bytes were fetched for it. */
+  /** Brings a range of a file to disk and returns how many bytes were written there. */
   async warm(
     file: StoredFile,
     { offset, bytes: length }: { readonly offset: number; readonly bytes: number },
     signal?: AbortSignal,
   ): Promise<number> {
     if (file.content !== undefined) return 0;
-    let fetched = 0;
-    const fetch: FetchRange = async (from, count, wanted) => {
-      const bytes = await this.#get(file.id, from, count, wanted);
-      fetched += bytes.length;
-      return bytes;
-    };
+    const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted);
     await this.#leaving.get(file.id);
-    await this.#context.disk?.warm(this.#cached(file), fetch, { offset, length, signal });
-    return fetched;
+    return (await this.#context.disk?.warm(this.#cached(file), fetch, { offset, length, signal })) ?? 0;
   }
 
   /** Removes files from disk that no view will ask for again. */
@@ -189,6 +189,24 @@ export class StoredFiles {
     const isSettled = await finishesWithin(clock, SETTLE_MS_MAX, disk.settled());
     // A disk that stalls must not hold up what closes behind it.
     await finishesWithin(clock, isSettled ? SETTLE_MS_MAX : 0, disk.close());
+  }
+
+  async #readThrough(
+    disk: DiskCache,
+    file: StoredFile,
+    offset: number,
+    length: number,
+    signal: AbortSignal | undefined,
+  ): Promise<Uint8Array> {
+    await this.#leaving.get(file.id);
+    const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted);
+    try {
+      return await abortable(disk.read(this.#cached(file), offset, length, fetch, signal), signal);
+    } catch (error) {
+      if (error instanceof VanishedFile || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
+      // A page is more than was asked for: the object may be whole where it matters.
+      return this.#get(file.id, offset, length, signal);
+    }
   }
 
   #cached({ id, bytes }: StoredFile): { readonly name: string; readonly bytes: number } {

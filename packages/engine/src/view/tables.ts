@@ -20,8 +20,8 @@ import type { MergeRead, StoredFile, StoredFiles, VanishedFile } from './stored-
 const WHOLE_FRACTION = 1 / 8;
 /** How much a scan reads at once in the end. */
 const READ_AHEAD_BYTES_MAX = 1024 * 1024;
-/** So many cursors of one read may each do that; more share as much, … */
-export const CURSORS_AHEAD_MAX = 16;
+/** The cursors of one read share so much for what they read ahead, … */
+const READ_AHEAD_BYTES_SHARED = 16 * 1024 * 1024;
 /** … or this part of the budget of blocks, if that is more. */
 const READ_AHEAD_FRACTION = 1 / 4;
 /** Files are opened ahead only while fewer than so many are being opened. */
@@ -100,12 +100,14 @@ export class Tables {
     return bytesMax - bytes;
   }
 
+  /** See {@link StoredFiles.isBusy}. */
+  get isBusy(): boolean {
+    return this.#context.files.isBusy;
+  }
+
   /** Returns how much each of so many cursors of one read may read ahead. */
   readAheadShare(cursors: number): number {
-    return (
-      Math.max(CURSORS_AHEAD_MAX * READ_AHEAD_BYTES_MAX, READ_AHEAD_FRACTION * this.#context.cacheBytes) /
-      cursors
-    );
+    return Math.max(READ_AHEAD_BYTES_SHARED, READ_AHEAD_FRACTION * this.#context.cacheBytes) / cursors;
   }
 
   /** Tells whether the file is open, or can be without pushing out others once those that are being opened are there. */
@@ -149,28 +151,34 @@ export class Tables {
   }
 
   /**
-   * Opens the file, or returns it if it is open.
+   * Opens the file, or returns it if it is open. Its request ends when all who wait for it have given up.
    *
-   * @throws {VanishedFile} if the object is gone; {@link ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`.
+   * @throws {VanishedFile} if the object is gone; {@link ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`, `CLORTHO_ABORTED`.
    */
-  open(file: FileEntry): Promise<Sst> {
-    return this.#load(file, undefined);
+  open(file: FileEntry, signal?: AbortSignal): Promise<Sst> {
+    return this.#load(file, signal, undefined);
   }
 
-  async #load(file: FileEntry, closing: AbortSignal | undefined): Promise<Sst> {
+  /** Without a `signal`, `closing` ends the request. */
+  async #load(
+    file: FileEntry,
+    signal: AbortSignal | undefined,
+    closing: AbortSignal | undefined,
+  ): Promise<Sst> {
     const number = this.#numberOf(file);
     // One that is there is read at once: it could be forgotten while anything is waited for.
     const known = this.#open.get(number);
     if (known !== undefined) return known.sst();
-    const load = async (): Promise<OpenFile> =>
-      OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), closing));
+    const load = async (wanted: AbortSignal | undefined): Promise<OpenFile> =>
+      OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), wanted ?? closing));
     this.#opening.add(file.id);
     this.#openingBytes += tailWeightOf(file.tailBytes);
     try {
-      return (await this.#open.load(number, load)).sst();
+      return (await this.#open.load(number, load, signal)).sst();
     } catch (error) {
-      // No caller's signal comes so far.
-      throw isClorthoError(error, 'CLORTHO_ABORTED') && this.#context.files.closing.aborted
+      throw isClorthoError(error, 'CLORTHO_ABORTED') &&
+        signal?.aborted !== true &&
+        this.#context.files.closing.aborted
         ? new ClorthoError('CLORTHO_CLOSED', 'the store is closed')
         : error;
     } finally {
@@ -180,11 +188,11 @@ export class Tables {
   }
 
   /** Begins to open a file that may soon be asked for, if it pushes out no other and not many are being opened. */
-  openAhead(file: FileEntry): void {
+  openAhead(file: FileEntry, signal: AbortSignal | undefined): void {
     if (this.#opening.size >= OPENINGS_AHEAD_MAX || this.#opening.has(file.id)) return;
     if (this.#find(file) !== undefined || !this.hasRoomFor(file)) return;
     // Whoever needs it asks again, and is told what is wrong with it.
-    this.#load(file, this.#context.files.closing).catch(() => undefined);
+    this.#load(file, signal, this.#context.files.closing).catch(() => undefined);
   }
 
   /**
@@ -314,6 +322,7 @@ export class Tables {
     return {
       read: (offset, length, signal) => files.read(file, offset, length, signal),
       readNear: (offset, length) => files.readNear(file, offset, length),
+      isBusy: () => files.isBusy,
       distrust: () => files.distrust(file),
     };
   }

@@ -47,34 +47,50 @@ export async function warmRange(
   context: WarmContext,
   family: Family,
   interval: KeyInterval,
+  options: Pick<WarmOptions, 'signal' | 'onProgress'>,
+): Promise<WarmResult> {
+  if (context.files.diskRoom > 0) {
+    const result = await warmFiles(context, true, family, interval, options);
+    // It may have turned out to be full, or broken.
+    if (context.files.diskRoom > 0) return result;
+  }
+  return warmFiles(context, false, family, interval, options);
+}
+
+async function warmFiles(
+  context: WarmContext,
+  onDisk: boolean,
+  family: Family,
+  interval: KeyInterval,
   { signal, onProgress }: Pick<WarmOptions, 'signal' | 'onProgress'>,
 ): Promise<WarmResult> {
   const { source, tables, files } = context;
   const pace = new Pace(context.clock, 1);
-  const onDisk = files.diskRoom > 0;
-  let room = onDisk ? files.diskRoom : tables.blockRoom;
-  const claim = (bytes: number): boolean => {
-    const fits = bytes <= room;
-    room = fits ? room - bytes : 0;
-    return fits;
-  };
-  const openIfRoom = async (file: FileEntry): Promise<void> => {
-    if (tables.hasRoomFor(file)) await tables.open(file);
+  let diskRoom = files.diskRoom;
+  let isMemoryFull = false;
+  /** Of the room that there is now: reads, and other calls, fill it as well. */
+  const claimMemory = (weight: number): boolean => {
+    isMemoryFull ||= weight > tables.blockRoom;
+    return !isMemoryFull;
   };
   const bringToDisk = async (file: FileEntry): Promise<number> => {
-    if (file.bytes > WHOLE_BYTES_MAX && !isInside(file, interval)) {
-      const extent = (await tables.open(file)).extentOf(interval.start, interval.end);
-      return claim(extent.bytes) ? files.warm(file, extent, signal) : 0;
-    }
-    // The whole file is fetched first, so that its tail is found on disk.
-    const fetched = claim(file.bytes) ? await files.warm(file, { offset: 0, bytes: file.bytes }, signal) : 0;
-    await openIfRoom(file);
-    return fetched;
+    // A whole file is fetched first, so that its tail is found on disk.
+    const { offset, bytes } =
+      file.bytes > WHOLE_BYTES_MAX && !isInside(file, interval)
+        ? (await tables.open(file, signal)).extentOf(interval.start, interval.end)
+        : { offset: 0, bytes: file.bytes };
+    const claimed = Math.min(bytes, diskRoom, files.diskRoom);
+    diskRoom -= claimed;
+    const kept = claimed > 0 ? await files.warm(file, { offset, bytes: claimed }, signal) : 0;
+    if (tables.hasRoomFor(file)) await tables.open(file, signal);
+    return kept;
   };
   const bringToMemory = async (file: FileEntry): Promise<number> => {
     if (!tables.hasRoomFor(file)) return 0;
-    const sst = await tables.open(file);
-    return room > 0 ? sst.load(interval.start, interval.end, claim, signal, () => pace.step()) : 0;
+    const sst = await tables.open(file, signal);
+    return claimMemory(1)
+      ? sst.load(interval.start, interval.end, claimMemory, signal, () => pace.step())
+      : 0;
   };
 
   const done = new Set<string>();

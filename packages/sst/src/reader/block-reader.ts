@@ -65,6 +65,11 @@ export class BlockReader {
       cache === undefined ? 0 : 'file' in cache ? cache.file * BLOCKS_MAX : cache.firstKey;
   }
 
+  /** Whether nothing is to be read before it is needed. */
+  get isBusy(): boolean {
+    return this.#source?.isBusy?.() === true;
+  }
+
   /** Returns a block if that needs no waiting; decoded into `memory`, past the cache, if there is any. */
   resident(ordinal: number, memory?: WorkMemory): Block | undefined {
     if (memory !== undefined && this.#whole !== undefined)

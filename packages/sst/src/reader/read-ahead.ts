@@ -8,7 +8,11 @@
  * A stretch grows only as its cursor moves on from a block that had to be loaded into one that has to be: seeks, and blocks
  * that are in memory, begin again with one block. So a scan reads at most twice what it needs. One that comes from other files may say how far it has come.
  *
+ * Once stretches are as large as they get, up to three more are asked for early, so that requests overlap: one more whenever the cursor has to wait, and
+ * together no more than half of what it has come through.
+ *
  * Invariants:
+ * - Reads begin when the cursor is called, never when another read ends: one that is left asks for nothing more.
  * - A block of a growing stretch enters the cache when the cursor comes to it, decoded once.
  * - A cursor that is done keeps no stretch alive.
  */
@@ -17,11 +21,18 @@ import type { Block } from '../block/block.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { BlockIndex } from '../block-index/block-index.ts';
 import type { BlockReader } from './block-reader.ts';
+import { EarlyStretches } from './early-stretches.ts';
 import type { Reading, Stretch } from './joined-reads.ts';
 
-/** The stretch of one cursor. */
+/** So many stretches are asked for early at most. */
+const EARLY_MAX = 3;
+
+/** Tells whether a block is worth reading. */
+type IsWanted = (ordinal: number) => boolean;
+
+/** The stretches of one cursor. */
 export class ReadAhead {
-  /** How much a growing stretch has at most, if that is less than the file allows. */
+  /** How much its growing stretches have together at most; one has half of it at most. */
   bytesMax: number = Number.POSITIVE_INFINITY;
   /** About how many blocks the next stretch has if it begins anew; the one after it has one. */
   firstBlocks = 0;
@@ -42,6 +53,15 @@ export class ReadAhead {
   #last: Block | undefined;
   /** What comes behind the stretch, if it was asked for. */
   #next: Reading | undefined;
+  /** Growing stretches that were asked for early, and how many there are to be. */
+  #early: EarlyStretches | undefined;
+  #earlyWanted = 0;
+  /** Which way the last load went, and the block behind all that was asked for. */
+  #direction: 1 | -1 = 1;
+  #isWanted: IsWanted | undefined;
+  #beyond = 0;
+  /** What the cursor has come through since stretches began to grow. */
+  #passedBytes = 0;
 
   /** Nothing is read yet. */
   constructor(index: BlockIndex, blocks: BlockReader, bytesFixed: number, memory: WorkMemory | undefined) {
@@ -53,7 +73,7 @@ export class ReadAhead {
 
   /** Returns a block of the stretch, decoded. */
   block(ordinal: number): Block | undefined {
-    if (ordinal < this.#first || ordinal >= this.#end) return undefined;
+    if (!this.#holds(ordinal)) return undefined;
     if (this.#bytes.length === 0) return ordinal === this.#end - 1 ? this.#last : undefined;
     const offset = this.#index.offsetAt(this.#first);
     return this.#bytesFixed > 0
@@ -70,10 +90,9 @@ export class ReadAhead {
     direction: 1 | -1,
     from: number | undefined,
     needsNext: boolean,
-    isWanted: (ordinal: number) => boolean,
+    isWanted: IsWanted,
     signal: AbortSignal | undefined,
   ): Promise<Block> {
-    const index = this.#index;
     if (this.#bytesFixed > 0) {
       const reading =
         this.#next?.first === ordinal ? this.#next : this.#ask(ordinal, direction, isWanted, signal);
@@ -82,22 +101,41 @@ export class ReadAhead {
       if (this.#memory !== undefined && direction === 1) this.#askNext(isWanted, signal);
       return this.block(ordinal) as Block;
     }
-    const shared = this.#blocks.sharedStretch(ordinal);
-    if (shared !== undefined) return this.#share(shared, shared.bytes.length, ordinal);
-    const windowBytes = this.#nextWindowBytes(from);
-    const [first, end] = this.#stretchFrom(ordinal, direction, windowBytes, isWanted);
-    if (end === first + 1) {
-      const [block, last] = await Promise.all([
-        this.#blocks.load(ordinal, signal),
-        // This one may have the version: whoever does come to the next asks again, and is told what is wrong with it.
-        needsNext ? this.#blocks.load(end, signal).catch(() => undefined) : undefined,
-      ]);
-      this.#hold(ordinal, needsNext ? end + 1 : end, EMPTY_BYTES);
-      this.#last = last;
-      this.#windowBytes = Math.max(windowBytes, index.endAt(ordinal) - index.offsetAt(ordinal));
-      return block;
+    if (direction !== this.#direction) this.#early?.clear();
+    this.#direction = direction;
+    this.#isWanted = isWanted;
+    const early = this.#early?.take(ordinal);
+    const goesOn = early !== undefined || (from !== undefined && this.#holds(from));
+    this.#passedBytes = goesOn
+      ? this.#passedBytes + this.#bytesWithin(this.#first, this.#end)
+      : this.#bytesOf(this.firstBlocks);
+    const windowBytes = Math.min(goesOn ? 2 * this.#windowBytes : this.#passedBytes, this.#windowBytesMax);
+    if (early !== undefined) {
+      this.#overlap(early.first, early.end, windowBytes, early.stretch === undefined, signal);
+      const stretch = await early.with(ordinal, signal);
+      if (stretch !== undefined) return this.#share(stretch, windowBytes, ordinal);
+      this.#early?.clear();
     }
-    return this.#share(await this.#blocks.readStretch(ordinal, first, end, signal), windowBytes, ordinal);
+    const shared = this.#blocks.sharedStretch(ordinal);
+    if (shared !== undefined) return this.#share(shared, 0, ordinal);
+    const [first, end] = this.#stretchFrom(ordinal, direction, windowBytes, isWanted);
+    const loading =
+      end === first + 1
+        ? this.#loadBlock(ordinal, needsNext, windowBytes, signal)
+        : this.#blocks
+            .readStretch(ordinal, first, end, signal)
+            .then((stretch) => this.#share(stretch, windowBytes, ordinal));
+    this.#overlap(first, end, windowBytes, true, signal);
+    return loading;
+  }
+
+  /** Asks for the next stretch, if none is, where the cursor is at a block in the second half of one that it had to load. */
+  prefetch(ordinal: number, signal: AbortSignal | undefined): void {
+    if (!this.#holds(ordinal) || (this.#early?.length ?? 0) > 0) return;
+    const left = this.#direction === 1 ? this.#end - 1 - ordinal : ordinal - this.#first;
+    if (2 * left >= this.#end - this.#first) return;
+    const windowBytes = Math.min(2 * this.#windowBytes, this.#windowBytesMax);
+    this.#askEarly(this.#first, this.#end, 1, windowBytes, signal);
   }
 
   /**
@@ -118,7 +156,77 @@ export class ReadAhead {
   clear(): void {
     this.#hold(0, 0, EMPTY_BYTES);
     this.#next = undefined;
+    this.#early?.clear();
+    this.#earlyWanted = 0;
+    this.#isWanted = undefined;
     this.bytesMax = Number.POSITIVE_INFINITY;
+  }
+
+  get #windowBytesMax(): number {
+    return Math.min(this.#blocks.readAheadBytesMax, this.bytesMax / 2);
+  }
+
+  #holds(ordinal: number): boolean {
+    return ordinal >= this.#first && ordinal < this.#end;
+  }
+
+  /** Loads one block through the cache. */
+  async #loadBlock(
+    ordinal: number,
+    needsNext: boolean,
+    windowBytes: number,
+    signal: AbortSignal | undefined,
+  ): Promise<Block> {
+    const [block, last] = await Promise.all([
+      this.#blocks.load(ordinal, signal),
+      // This one may have the version: whoever does come to the next asks again, and is told what is wrong with it.
+      needsNext ? this.#blocks.load(ordinal + 1, signal).catch(() => undefined) : undefined,
+    ]);
+    this.#hold(ordinal, ordinal + (needsNext ? 2 : 1), EMPTY_BYTES);
+    this.#last = last;
+    this.#windowBytes = Math.max(windowBytes, this.#bytesWithin(ordinal, ordinal + 1));
+    return block;
+  }
+
+  /** Asks for as many stretches behind the blocks `[first, end)` as are due. */
+  #overlap(
+    first: number,
+    end: number,
+    windowBytes: number,
+    hasToWait: boolean,
+    signal: AbortSignal | undefined,
+  ): void {
+    if (windowBytes === 0 || windowBytes < this.#windowBytesMax) return;
+    const earned = Math.floor(this.#passedBytes / (2 * windowBytes));
+    this.#earlyWanted = Math.min(this.#earlyWanted + (hasToWait ? 1 : 0), earned, EARLY_MAX);
+    this.#askEarly(first, end, this.#earlyWanted, windowBytes, signal);
+  }
+
+  /** Asks for stretches behind the blocks `[first, end)` until there are `count`, while nobody has them and there is room. */
+  #askEarly(
+    first: number,
+    end: number,
+    count: number,
+    windowBytes: number,
+    signal: AbortSignal | undefined,
+  ): void {
+    const [blocks, direction, isWanted] = [this.#blocks, this.#direction, this.#isWanted];
+    if (isWanted === undefined) return;
+    const bytesMax = Math.min(this.bytesMax, (1 + EARLY_MAX) * blocks.readAheadBytesMax);
+    this.#early ??= new EarlyStretches(blocks);
+    if (this.#early.length === 0) this.#beyond = direction === 1 ? end : first - 1;
+    try {
+      while (this.#early.length < count && !blocks.isBusy && isWanted(this.#beyond)) {
+        const next = this.#beyond;
+        if (blocks.isResident(next) || blocks.sharedStretch(next) !== undefined) return;
+        const [from, to] = this.#stretchFrom(next, direction, windowBytes, isWanted);
+        if (this.#bytesWithin(Math.min(first, from), Math.max(end, to)) > bytesMax) return;
+        this.#early.ask(next, from, to, signal);
+        this.#beyond = direction === 1 ? to : from - 1;
+      }
+    } catch {
+      // A damaged part of the index, or `mayMatch`: it throws again for a cursor that comes so far.
+    }
   }
 
   /** Holds a stretch that others may have as well, and returns a block of it. */
@@ -126,21 +234,16 @@ export class ReadAhead {
     this.#hold(stretch.first, stretch.end, stretch.bytes);
     this.#blocks.hold(stretch);
     this.#shared = stretch;
-    this.#windowBytes = windowBytes;
+    this.#windowBytes = Math.max(windowBytes, stretch.bytes.length);
     return this.block(ordinal) as Block;
   }
 
-  #ask(
-    ordinal: number,
-    direction: 1 | -1,
-    isWanted: (ordinal: number) => boolean,
-    signal: AbortSignal | undefined,
-  ): Reading {
+  #ask(ordinal: number, direction: 1 | -1, isWanted: IsWanted, signal: AbortSignal | undefined): Reading {
     const [first, end] = this.#stretchFrom(ordinal, direction, this.#bytesFixed, isWanted);
     return { first, end, bytes: this.#blocks.read(first, end, signal) };
   }
 
-  #askNext(isWanted: (ordinal: number) => boolean, signal: AbortSignal | undefined): void {
+  #askNext(isWanted: IsWanted, signal: AbortSignal | undefined): void {
     let first = this.#end;
     while (first < this.#index.blocks && !isWanted(first)) first += 1;
     if (first === this.#index.blocks) return;
@@ -154,7 +257,7 @@ export class ReadAhead {
     ordinal: number,
     direction: 1 | -1,
     windowBytes: number,
-    isWanted: (ordinal: number) => boolean,
+    isWanted: IsWanted,
   ): [first: number, end: number] {
     const index = this.#index;
     let [first, end] = [ordinal, ordinal + 1];
@@ -190,9 +293,7 @@ export class ReadAhead {
     return blocks === 0 ? 0 : (blocks * this.#index.endAt(all - 1)) / all;
   }
 
-  #nextWindowBytes(from: number | undefined): number {
-    const wasLoaded = from !== undefined && from >= this.#first && from < this.#end;
-    const bytes = wasLoaded ? 2 * this.#windowBytes : this.#bytesOf(this.firstBlocks);
-    return Math.min(bytes, this.#blocks.readAheadBytesMax, this.bytesMax);
+  #bytesWithin(first: number, end: number): number {
+    return first === end ? 0 : this.#index.endAt(end - 1) - this.#index.offsetAt(first);
   }
 }

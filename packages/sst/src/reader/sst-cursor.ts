@@ -244,9 +244,17 @@ export class SstCursor implements BlockCursor {
     return this.#showPicked(versions.pop());
   }
 
-  /** Lets stretches grow to so many bytes at most, until the cursor is released: for one of many that are merged. */
+  /** Lets it hold and ask for so many bytes at most, half of them in one read, until the cursor is released: for one of many that are merged. */
   limitReadAhead(bytes: number): void {
     this.#ahead.bytesMax = bytes;
+  }
+
+  /**
+   * Begins the next read, if the cursor will soon need it: for one of many that are merged, while another one is waited for. Never throws;
+   * `signal` ends that read, and not the cursor.
+   */
+  prefetch(signal?: AbortSignal): void {
+    if (this.#loads === 0) this.#ahead.prefetch(this.#ordinal, signal);
   }
 
   /** Has the next load take about so many blocks, not one: for a scan that has come through as many in other files. */
