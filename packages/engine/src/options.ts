@@ -143,7 +143,7 @@ export type StoreEvent =
   | { readonly type: 'refreshFailing'; readonly cause: unknown }
   /** One has succeeded again. */
   | { readonly type: 'refreshRecovered' }
-  /** An object that the store references is gone, or shorter than it was. Reads that need it fail. */
+  /** An object that the store references is gone, or came back shorter than it was. Reads that need it fail while that is so. */
   | { readonly type: 'objectLost'; readonly object: string; readonly cause: unknown };
 
 /** How to reach AWS, or a server that speaks its protocols. */

@@ -301,6 +301,7 @@ export class Store {
       reader: this.#readerContext,
       clock: this.#clock,
       random: manifest.random,
+      check: this.#checkRead,
       familyOf: (name: string | undefined) => catalog.byName(name),
       request: (operations: readonly Operation[], given: TransactOptions) => this.#request(operations, given),
     };
@@ -374,37 +375,39 @@ export class Store {
 
   /**
    * Pins the newest state of all shards until the snapshot is closed. Closes the time of the last commit on all of them:
-   * later commits land above it. Writes an object and a register, on a read-only handle too, which closes no time.
+   * later commits land above it. Writes an object and a register, on a read-only handle too, which closes no time. A call that is aborted
+   * closes none either, unless it had begun to.
    */
   async snapshot(options: CallOptions = {}): Promise<Snapshot> {
     this.#check();
-    throwIfAborted(options.signal);
-    const taken = this.#takeAnySnapshot();
-    try {
-      return await abortable(taken, options.signal);
-    } catch (error) {
-      // One that comes after its caller gave up is nobody's.
-      taken.then((snapshot) => snapshot.close()).catch(() => undefined);
-      throw error;
-    }
+    return this.#untilClosed(options.signal, async (signal) => {
+      const taken = this.#takeAnySnapshot(signal);
+      try {
+        return await abortable(taken, signal);
+      } catch (error) {
+        // One that comes after its caller gave up is nobody's.
+        taken.then((snapshot) => snapshot.close()).catch(() => undefined);
+        throw error;
+      }
+    });
   }
 
-  async #takeAnySnapshot(): Promise<Snapshot> {
+  async #takeAnySnapshot(signal: AbortSignal): Promise<Snapshot> {
     const session = this.#liveSession();
     try {
-      return await this.#takeSnapshot(session);
+      return await this.#takeSnapshot(session, signal);
     } catch (error) {
       // A session without snapshots is not renewed: that it was ended shows when it is used again.
-      if (!session.isLost || this.#closing !== undefined) throw error;
-      return this.#takeSnapshot(this.#liveSession());
+      if (!session.isLost || signal.aborted) throw error;
+      return this.#takeSnapshot(this.#liveSession(), signal);
     }
   }
 
-  #takeSnapshot(session: PinSession): Promise<Snapshot> {
+  #takeSnapshot(session: PinSession, signal: AbortSignal): Promise<Snapshot> {
     const { manifest, metrics, keeper, options } = this.#parts;
     const { source: _, ...reader } = this.#readerContext;
     const settle = options.readOnly === true ? undefined : (time: number) => this.#settle(time);
-    return Snapshot.take({ manifest, metrics, keeper, session, reader, settle });
+    return Snapshot.take({ manifest, metrics, keeper, session, reader, settle }, signal);
   }
 
   /** A session that was lost took its snapshots with it; those to come are pinned by another one. */
@@ -467,8 +470,7 @@ export class Store {
   async gc(options: CallOptions = {}): Promise<GcResult> {
     this.#checkWritable();
     checkNames(options, 'call');
-    throwIfAborted(options.signal);
-    return abortable(this.#collector.pass(options.signal), options.signal);
+    return this.#untilClosed(options.signal, (signal) => abortable(this.#collector.pass(signal), signal));
   }
 
   /**

@@ -1,8 +1,8 @@
 /** Reads that are given up while a file is on its way: the caller hears of it at once. */
 import { isDeepStrictEqual } from 'node:util';
-import { systemClock } from '@clortho/base';
+import { abortable, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
-import { open, type Store } from '../src/index.ts';
+import { open, type Store, type Transaction } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 import {
   contentsOf,
@@ -279,4 +279,98 @@ it('compact is given up while it waits for a merge of the background', async () 
   const first = await Promise.race([code, systemClock.sleep(2000)]);
   gate.open();
   expect(first).toBe('CLORTHO_ABORTED');
+});
+
+describe('a call that is given up', () => {
+  const quiet = { compaction: 'manual', refreshMs: 1e9, tuning: { threads: 0 } } as const;
+
+  it.each(
+    Object.entries<(store: Store, signal: AbortSignal) => Promise<unknown>>({
+      get: (store, signal) => store.get('k', { signal }),
+      scan: (store, signal) => rowsOf(store.scan({ signal })),
+      history: (store, signal) => store.history('k', { signal }).next(),
+      warm: (store, signal) => store.warm({ signal }),
+    }),
+  )('does not leave a tail that never comes for the next one to wait for: %s', async (_, read) => {
+    const backends = newBackends();
+    await using writer = await open('memory:', { ...quiet, ...backends });
+    await writer.put('k', 'v');
+    const gate = newGate();
+    let stalls = 1;
+    const objects = hookedObjects(backends.objects, (_call, key, signal) =>
+      key.startsWith('sst/') && stalls-- > 0 ? abortable(gate.wait(), signal) : undefined,
+    );
+    await using store = await open('memory:', { ...quiet, ...backends, objects });
+    const stop = new AbortController();
+    const code = codeOf(() => read(store, stop.signal));
+    await gate.reached;
+    stop.abort();
+    expect(await code).toBe('CLORTHO_ABORTED');
+    expect(text(await store.get('k'))).toBe('v');
+  });
+
+  it.each(['CLORTHO_ABORTED', 'CLORTHO_CLOSED'])('closes no time for a snapshot: %s', async (expected) => {
+    const backends = newBackends();
+    const options = { ...quiet, ...backends, time: 'external', shards: ['m'] } as const;
+    await using writer = await open('memory:', options);
+    await writer.put('a', 'v', { timestamp: 1000 });
+    const gate = newGate();
+    const registers = hookedRegisters(backends.registers, (call, [key], when) =>
+      call === 'swap' && when === 'before' && key?.startsWith('pins/') === true ? gate.wait() : undefined,
+    );
+    const store = await open('memory:', { ...options, registers });
+    const stop = new AbortController();
+    const code = codeOf(() => store.snapshot({ signal: stop.signal }));
+    await gate.reached;
+    const leaving = expected === 'CLORTHO_ABORTED' ? stop.abort() : store.close();
+    expect(await code).toBe(expected);
+    gate.open();
+    await Promise.all([leaving, systemClock.sleep(20)]);
+    await store.close();
+    expect(await codeOf(() => writer.put('z', 'v', { timestamp: 20 }))).toBe('none');
+    expect(await objectKeys(backends.objects, 'pin/')).toEqual([]);
+  });
+
+  it('does not wait for the swap of a compaction', async () => {
+    const backends = newBackends();
+    const gate = newGate();
+    let isStalling = false;
+    const registers = hookedRegisters(backends.registers, (call) =>
+      isStalling && call === 'swap' ? gate.wait() : undefined,
+    );
+    await using store = await open('memory:', { ...quiet, ...backends, registers });
+    for (const value of ['1', '2']) await store.put('k', value);
+    isStalling = true;
+    const stop = new AbortController();
+    const code = codeOf(() => store.compact({ signal: stop.signal }));
+    await gate.reached;
+    stop.abort();
+    expect(await code).toBe('CLORTHO_ABORTED');
+    gate.open();
+    await store.compact();
+    expect(text(await store.get('k'))).toBe('2');
+  });
+
+  it('does not wait for the work of a transaction, which commits nothing afterwards', async () => {
+    await using store = await open('memory:', quiet);
+    const [gate, stop] = [newGate(), new AbortController()];
+    const work = async (transaction: Transaction): Promise<void> => {
+      transaction.put('k', 'v');
+      await gate.wait();
+    };
+    const code = codeOf(() => store.transact(work, { signal: stop.signal }));
+    await gate.reached;
+    stop.abort();
+    expect(await code).toBe('CLORTHO_ABORTED');
+    gate.open();
+    await store.put('other', 'v');
+    expect(await store.get('k')).toBeUndefined();
+  });
+
+  it('by closing the store reads nothing more in a transaction', async () => {
+    const store = await open('memory:', quiet);
+    await store.put('k', 'v');
+    const work = (transaction: Transaction) => store.close().then(() => transaction.get('k'));
+    expect(await codeOf(() => store.transact(work))).toBe('CLORTHO_CLOSED');
+  });
 });

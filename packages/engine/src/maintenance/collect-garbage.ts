@@ -236,10 +236,8 @@ export class GarbageCollector {
         }
       }
     }
-    await objects.delete(
-      doomed.map(({ key }) => key),
-      { signal },
-    );
+    const keys = doomed.map(({ key }) => key);
+    if (keys.length > 0) await objects.delete(keys, { signal });
     const bytesDeleted = doomed.reduce((sum, { bytes }) => sum + bytes, 0);
     return { objectsDeleted: doomed.length, bytesDeleted, objectsWaiting, oldestWaiting };
   }

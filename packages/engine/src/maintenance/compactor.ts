@@ -233,13 +233,12 @@ export class Compactor {
   /** Merges every family of every shard into its final place. */
   async compactAll(signal?: AbortSignal): Promise<CompactResult> {
     const before = this.#counts;
-    const earlier = this.#manual;
-    const turn = earlier.then(() =>
+    const turn = this.#manual.then(() =>
       withEither(this.#stop.signal, signal, (until) => this.#compactPlaces(until)),
     );
     this.#manual = turn.catch(() => undefined);
-    await abortable(earlier, signal);
-    await turn;
+    // A swap that was sent cannot be given up; the next call, and closing, wait for it.
+    await abortable(turn, signal);
     const after = this.#counts;
     return {
       jobs: after.jobs - before.jobs,

@@ -8,7 +8,7 @@
  * - Up to its timestamp every shard of the view is settled: reads as of then agree with those of the store, for ever, but for what
  *   the limits of a log have removed from that.
  */
-import { ClorthoError, throwIfAborted } from '@clortho/base';
+import { abortable, ClorthoError, throwIfAborted } from '@clortho/base';
 import {
   encodeHead,
   encodePinObject,
@@ -49,17 +49,19 @@ export class Snapshot {
   readonly #reader: ObservedReader;
   #closed = false;
 
-  /** Pins the newest state of all shards. */
-  static async take(context: SnapshotContext): Promise<Snapshot> {
+  /** Pins the newest state of all shards. Once `signal` has aborted, no time is closed and nothing is put. */
+  static async take(context: SnapshotContext, signal: AbortSignal): Promise<Snapshot> {
     const { manifest, keeper, session, settle } = context;
     const { view, pin } = await session.pin(async () => {
-      const known = await keeper.refresh();
+      throwIfAborted(signal);
+      const known = await abortable(keeper.refresh(), signal);
       // Not beyond now: a commit of a process whose clock runs ahead must not carry all shards along.
       const limit = context.reader.time === 'clock' ? context.reader.clock.now() : Number.MAX_SAFE_INTEGER;
       const newest = (await settle?.(Math.min(newestCommit(known), limit))) ?? known;
       const id = manifest.ids.mint(gcFloorOf(newest));
       const heads = newest.shards.map((state) => encodeHead(state.head));
-      await manifest.objects.put(pinObjectKey(id), encodePinObject(heads));
+      throwIfAborted(signal);
+      await manifest.objects.put(pinObjectKey(id), encodePinObject(heads), { signal });
       const times = newest.shards.map(({ head }) => [head.shard, settledTimestamp(head)] as const);
       return { view: newest, pin: { id, times } };
     });

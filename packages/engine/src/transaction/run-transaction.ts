@@ -26,6 +26,7 @@ import type { CommitRequest, Committer } from '../commit/committer.ts';
 import { ownedTime, timestampOf } from '../input/time.ts';
 import { Pace } from '../pace.ts';
 import { type Reader, type ReaderContext, readerAt, type ViewSource } from '../read/reader.ts';
+import type { ReadCheck } from '../read/scan.ts';
 import { newestCommit } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { Transaction } from './transaction.ts';
@@ -51,6 +52,7 @@ export interface TransactionContext {
   readonly reader: ReaderContext;
   readonly clock: Clock;
   readonly random: Random;
+  readonly check: ReadCheck;
   familyOf(name: string | undefined): Family;
   /** Returns the request that commits operations. Throws `CLORTHO_INVALID`. */
   request(operations: readonly Operation[], options: TransactOptions): CommitRequest;
@@ -108,10 +110,10 @@ async function runOnce<T>(
     conflicts.push(error);
     throw error;
   });
-  const transaction = new Transaction(view, reader, context.familyOf, options.signal);
+  const transaction = new Transaction(view, reader, context.familyOf, context.check, options.signal);
   let value: T;
   try {
-    value = await work(transaction);
+    value = await abortable(Promise.resolve(work(transaction)), options.signal);
   } finally {
     transaction.end();
   }

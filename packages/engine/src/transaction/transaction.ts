@@ -12,6 +12,7 @@ import { checkKeys, ownedKeyBytes } from '../input/bytes.ts';
 import { checkNames } from '../input/known-options.ts';
 import { checkOrder, keyIntervalOf, ownedRange } from '../input/range.ts';
 import type { FoundVersion, Reader } from '../read/reader.ts';
+import type { ReadCheck } from '../read/scan.ts';
 import type { StoreView } from '../view/store-view.ts';
 import { ABSENT, type Effect, UNTOUCHED, type WritesWithin, type WrittenKey } from './family-writes.ts';
 import { PendingWrites, valueAfter } from './pending-writes.ts';
@@ -43,6 +44,7 @@ export class Transaction {
   readonly #familyOf: (name: string | undefined) => Family;
   readonly #reads: ReadSet;
   readonly #writes: PendingWrites;
+  readonly #checkStore: ReadCheck;
   readonly #signal: AbortSignal | undefined;
   #ended = false;
 
@@ -51,8 +53,10 @@ export class Transaction {
     view: StoreView,
     reader: Reader,
     familyOf: (name: string | undefined) => Family,
+    checkStore: ReadCheck,
     signal: AbortSignal | undefined,
   ) {
+    this.#checkStore = checkStore;
     this.#signal = signal;
     this.#view = view;
     this.#reader = reader;
@@ -220,7 +224,7 @@ export class Transaction {
 
   #check(options: CallOptions, call?: 'transactionRead' | 'transactionScan'): void {
     if (call !== undefined) checkNames(options, call);
-    throwIfAborted(options.signal);
+    this.#checkStore(options.signal);
     if (call !== undefined) throwIfAborted(this.#signal);
     if (this.#ended) throw new ClorthoError('CLORTHO_CLOSED', 'the transaction has ended');
   }
