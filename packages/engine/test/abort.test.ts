@@ -309,6 +309,23 @@ describe('a call that is given up', () => {
     expect(text(await store.get('k'))).toBe('v');
   });
 
+  it('again and again gets a tail in the end that takes longer than it waits', async () => {
+    const backends = newBackends();
+    await using writer = await open('memory:', { ...quiet, ...backends });
+    await writer.put('k', 'v');
+    const gate = newGate();
+    const signals: (AbortSignal | undefined)[] = [];
+    const objects = hookedObjects(backends.objects, (_call, key, signal) =>
+      key.startsWith('sst/') && signals.push(signal) ? abortable(gate.wait(), signal) : undefined,
+    );
+    await using store = await open('memory:', { ...quiet, ...backends, objects });
+    for (let tries = 0; tries < 3; tries += 1)
+      expect(await codeOf(() => store.get('k', { signal: AbortSignal.timeout(50) }))).toBe('CLORTHO_ABORTED');
+    expect(signals.map((signal) => signal?.aborted === true)).toEqual([true, false]);
+    gate.open();
+    expect(text(await store.get('k'))).toBe('v');
+  });
+
   it.each(['CLORTHO_ABORTED', 'CLORTHO_CLOSED'])('closes no time for a snapshot: %s', async (expected) => {
     const backends = newBackends();
     const options = { ...quiet, ...backends, time: 'external', shards: ['m'] } as const;

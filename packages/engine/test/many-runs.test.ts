@@ -3,7 +3,7 @@ import { type Clock, systemClock } from '@clortho/base';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
 import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
-import { hookedObjects, newBackends } from './support/backends.ts';
+import { hookedObjects, newBackends, objectKeys } from './support/backends.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
 import { countTurns } from './support/turns.ts';
 
@@ -88,27 +88,31 @@ describe('a first get', () => {
     expect(Math.max(...rounds)).toBe(1);
   });
 
-  it('leaves no request behind a store that is closed; who waits for one is told so', async () => {
-    const signals: (AbortSignal | undefined)[] = [];
-    let requests = 0;
-    const objects = hookedObjects(backends.objects, async (_, key, signal) => {
-      if (!key.startsWith('sst/') || ++requests !== 3) return;
-      signals.push(signal);
-      await systemClock.sleep(10_000, signal);
-    });
-    // A disk takes its time to close.
-    const store = await open('memory:', {
-      ...options,
-      objects,
-      diskCache: { directory: await temporaryDirectory() },
-    });
-    await store.get(keyOf(1), { family });
-    const waiting = codeOf(() => store.get(keyOf(2), { family }));
-    await systemClock.sleep(5);
-    await store.close();
-    expect(signals.map((signal) => signal?.aborted)).toEqual([true]);
-    expect(await waiting).toBe('CLORTHO_CLOSED');
-  });
+  it.each([undefined, new AbortController().signal])(
+    'leaves no request behind a store that is closed; who waits for one is told so: %s',
+    async (neverAborted) => {
+      const signals: (AbortSignal | undefined)[] = [];
+      // By its name: requests that go through a disk come in any order.
+      const openedAhead = (await objectKeys(backends.objects, 'sst/')).at(-3);
+      const objects = hookedObjects(backends.objects, async (_, key, signal) => {
+        if (key !== openedAhead) return;
+        signals.push(signal);
+        await systemClock.sleep(10_000, signal);
+      });
+      // A disk takes its time to close.
+      const store = await open('memory:', {
+        ...options,
+        objects,
+        diskCache: { directory: await temporaryDirectory() },
+      });
+      await store.get(keyOf(1), { family, signal: neverAborted });
+      const waiting = codeOf(() => store.get(keyOf(2), { family }));
+      await systemClock.sleep(5);
+      await store.close();
+      expect(signals.map((signal) => signal?.aborted)).toEqual([true]);
+      expect(await waiting).toBe('CLORTHO_CLOSED');
+    },
+  );
 
   it('is not failed by a file that it does not need', async () => {
     const events: StoreEvent[] = [];

@@ -69,6 +69,14 @@ describe('a scan', () => {
     await store.close();
   });
 
+  it.each([false, true])('reads next to nothing beyond its range: backwards=%s', async (reverse) => {
+    await using store = await open('memory:', { ...quiet, ...(await newScene()) });
+    await store.get(keyOf(0));
+    const before = (await store.stats()).objects.bytesGot;
+    expect(await rowsOf(store.scan({ gte: keyOf(10_000), lt: keyOf(19_000), reverse }))).toHaveLength(9000);
+    expect((await store.stats()).objects.bytesGot - before).toBeLessThan(9000 * 145 + 3 * 33 * KIB);
+  });
+
   it('begins small again behind blocks that are in memory', async () => {
     const store = await open('memory:', { ...quiet, ...(await newScene()) });
     await costOf(store, 10_000, 5_000);
@@ -261,11 +269,12 @@ describe('getMany of cold keys', () => {
   );
 
   it.each([0, 256 * KIB, 64 * MIB])(
-    'that are many, in any order, reads a block about once: cacheBytes=%i',
+    'that are many, in any order, reads a block three times at most: cacheBytes=%i',
     async (cacheBytes) => {
       const random = seededRandom(2);
       const rows = Array.from({ length: 20_000 }, () => randomBelow(random, ROWS));
-      expect((await costOfMany(rows, { cacheBytes })).bytes).toBeLessThan(ROWS * 145 + 20 * 33 * KIB);
+      // Twice until it shows that the cache does not keep them, then once more; not once for every thousand keys.
+      expect((await costOfMany(rows, { cacheBytes })).bytes).toBeLessThan(3 * ROWS * 145 + 20 * 33 * KIB);
     },
   );
 

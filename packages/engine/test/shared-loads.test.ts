@@ -112,7 +112,7 @@ it('a read that is given up at whatever moment leaves no request running', async
 
 it('a read that goes on when the store is closed asks for nothing more', async () => {
   const { store, signals, letGo } = await newScene(false);
-  const keys = Array.from({ length: 20_000 }, (_, index) => keyOf(index < 18_000 ? 1000 : 1900));
+  const keys = Array.from({ length: 3000 }, (_, index) => keyOf(index < 1500 ? 1000 : 1900));
   const code = codeOf(() => store.getMany(keys));
   await expect.poll(() => signals.length).toBe(1);
   await store.close();

@@ -183,6 +183,7 @@ export class Compactor {
     this.#resting = new RestingShards(this.#clock);
     this.#alarm = new Alarm(this.#clock, () => this.#wake());
     // The refresher tells of refreshes that keep failing.
+    // The next look tries again; that refreshes fail is for the refresher to tell.
     this.#refreshAlarm = new Alarm(this.#clock, () => void keeper.refresh().catch(() => undefined));
     this.#failing = new FailingPlaces(this.#clock);
     this.#pins = new KnownPins(context.held, this.#clock);

@@ -5,7 +5,7 @@
  * - At most one file is under the cursor. A file is opened only when a move comes to it, or to the one before once a whole one was passed.
  * - Reading ahead goes on from file to file, by as many blocks as were passed.
  */
-import { compareBytes } from '@clortho/base';
+import { compareBytes, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import {
   BLOCKED,
@@ -52,6 +52,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   #entering: Move = first;
   #forward = true;
   #readAheadBytesMax = Number.POSITIVE_INFINITY;
+  #readAheadWithin: KeyInterval | undefined;
   /** How many files it has moved on from, how many blocks it has come through, and whether it has loaded none since it left a file. */
   #filesLeft = 0;
   #blocksPassed = 0;
@@ -129,7 +130,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     const next = this.#filesLeft > 1 ? this.#files[this.#index + (this.#forward ? 1 : -1)] : undefined;
     if (next !== undefined) this.#tables.openAhead(next, signal);
     if (this.#cursor !== undefined) {
-      this.#cursor.limitReadAhead(this.#readAheadBytesMax);
+      this.#cursor.limitReadAhead(this.#readAheadBytesMax, this.#readAheadWithin);
       if (this.#isResuming) this.#cursor.resumeReadAhead(this.#blocksPassed);
       this.#isResuming = false;
       return this.#arrive(await this.#cursor.load(signal));
@@ -145,7 +146,8 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   }
 
   /** As {@link SstCursor.limitReadAhead}, in every file. */
-  limitReadAhead(bytes: number): void {
+  limitReadAhead(bytes: number, within: KeyInterval): void {
+    this.#readAheadWithin = within;
     this.#readAheadBytesMax = bytes;
   }
 

@@ -202,13 +202,10 @@ export class Reader {
     const now = this.#nowOf(family);
     return this.#restarting(view, signal, async (known) => {
       const found = new Array<FoundVersion | undefined>(keys.length);
-      const targetOf = (key: Uint8Array): LookupTarget => {
+      await new Lookups(found, foundOf, this.#context, signal).run(keys, (key) => {
         const state = stateOf(known, key);
         return this.#target(state, family, latestTime(state, now));
-      };
-      const lookups = new Lookups(this.#context, targetOf, foundOf, found, signal);
-      for (const [place, key] of keys.entries()) lookups.add(key, place);
-      await lookups.run();
+      });
       return found;
     });
   }
@@ -435,23 +432,14 @@ export class Reader {
     return this.#restarting(first, options.signal, async (view) => {
       const asOf = await this.#settle(view, options, keys);
       const values = new Array<OwnBytes | undefined>(keys.length);
-      const { turns } = this.#context;
-      const targetOf = (key: Uint8Array): LookupTarget => {
+      await new Lookups(values, this.#valueOf, this.#context, options.signal).run(keys, (key, place) => {
         const state = stateOf(asOf.view, key);
-        return this.#target(state, family, timeOf(state, family, asOf.timestamp, now));
-      };
-      const lookups = new Lookups(this.#context, targetOf, this.#valueOf, values, options.signal);
-      let place = 0;
-      for (const key of keys) {
-        throwIfAborted(options.signal);
-        const found = this.#peekAt(stateOf(asOf.view, key), family, key, asOf.timestamp, now);
-        if (found === NOT_RESIDENT) lookups.add(key, place);
-        else values[place] = found;
-        place += 1;
-        const pause = turns.goOn(1);
-        if (pause !== undefined) await pause;
-      }
-      await lookups.run();
+        const found = this.#peekAt(state, family, key, asOf.timestamp, now);
+        if (found === NOT_RESIDENT)
+          return this.#target(state, family, timeOf(state, family, asOf.timestamp, now));
+        values[place] = found;
+        return undefined;
+      });
       return values;
     });
   }

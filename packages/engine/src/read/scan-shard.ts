@@ -181,7 +181,7 @@ export class ShardScan {
   async #loadRows(signal: AbortSignal | undefined): Promise<void> {
     const leg = this.#leg;
     if (leg.step !== BLOCKED) return;
-    leg.sources.willLoad(signal);
+    leg.sources.willLoad(leg.interval, signal);
     leg.step = await leg.cursor.load(signal);
   }
 

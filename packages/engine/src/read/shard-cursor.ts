@@ -138,10 +138,10 @@ export class ShardCursor {
   }
 
   /** Is told before every load. A merge waits for one input at a time: the others would each make it wait in turn. */
-  willLoad(signal: AbortSignal | undefined): void {
+  willLoad(interval: KeyInterval, signal: AbortSignal | undefined): void {
     const [inputs, tables] = [this.#inputs, this.#tables];
     if (this.#loads === 0)
-      for (const input of inputs) input.limitReadAhead(tables.readAheadShare(inputs.length));
+      for (const input of inputs) input.limitReadAhead(tables.readAheadShare(inputs.length), interval);
     this.#loads += 1;
     if (this.#loads < PREFETCH_FROM_LOADS || inputs.length === 1) return;
     for (let left = Math.min(inputs.length, PREFETCHES_PER_LOAD); left > 0 && !tables.isBusy; left -= 1)

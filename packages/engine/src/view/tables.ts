@@ -7,7 +7,7 @@
  * - What is damaged is `CLORTHO_CORRUPT` naming the object; what is gone, or too short, is `stored-files.ts`'s to tell.
  */
 
-import { type Clock, ClorthoError, copyBytes, isClorthoError } from '@clortho/base';
+import { abortable, type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
 import { type BlockCache, blockCache } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
@@ -51,6 +51,8 @@ export class Tables {
   /** The ids of the files that are being opened, and what they will weigh. */
   readonly #opening = new Set<string>();
   #openingBytes = 0;
+  /** Those that somebody has given up waiting for. */
+  readonly #givenUp = new Set<string>();
   #sweptAt = SWEPT_FILES_MIN;
 
   /** Creates an empty set. */
@@ -151,7 +153,8 @@ export class Tables {
   }
 
   /**
-   * Opens the file, or returns it if it is open. Its request ends when all who wait for it have given up.
+   * Opens the file, or returns it if it is open. Its request ends when all who wait for it have given up, for it may never be answered; the
+   * next one does not, for it may take longer than anybody waits.
    *
    * @throws {VanishedFile} if the object is gone; {@link ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`, `CLORTHO_ABORTED`.
    */
@@ -159,7 +162,6 @@ export class Tables {
     return this.#load(file, signal, undefined);
   }
 
-  /** Without a `signal`, `closing` ends the request. */
   async #load(
     file: FileEntry,
     signal: AbortSignal | undefined,
@@ -169,13 +171,19 @@ export class Tables {
     // One that is there is read at once: it could be forgotten while anything is waited for.
     const known = this.#open.get(number);
     if (known !== undefined) return known.sst();
-    const load = async (wanted: AbortSignal | undefined): Promise<OpenFile> =>
-      OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), wanted ?? closing));
+    const read = async (until: AbortSignal | undefined): Promise<OpenFile> =>
+      OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), until));
+    const load = (wanted: AbortSignal | undefined): Promise<OpenFile> =>
+      closing === undefined ? read(wanted) : withEither(closing, wanted, read);
+    const leaving = this.#givenUp.has(file.id) ? undefined : signal;
     this.#opening.add(file.id);
     this.#openingBytes += tailWeightOf(file.tailBytes);
     try {
-      return (await this.#open.load(number, load, signal)).sst();
+      const opened = await abortable(this.#open.load(number, load, leaving), signal);
+      this.#givenUp.delete(file.id);
+      return opened.sst();
     } catch (error) {
+      if (signal?.aborted === true) this.#givenUp.add(file.id);
       throw isClorthoError(error, 'CLORTHO_ABORTED') &&
         signal?.aborted !== true &&
         this.#context.files.closing.aborted
@@ -250,6 +258,7 @@ export class Tables {
       const number = this.#numbers.get(id);
       if (number === undefined) continue;
       this.#numbers.delete(id);
+      this.#givenUp.delete(id);
       this.#resident(number)?.forget();
       this.#open.delete(number);
       this.index.places.forget(id);
@@ -267,6 +276,7 @@ export class Tables {
     for (const [id, number] of this.#numbers) {
       if (kept.has(id) || this.#open.has(number)) continue;
       this.#numbers.delete(id);
+      this.#givenUp.delete(id);
       this.index.places.forget(id);
     }
     this.#sweptAt = Math.max(SWEPT_FILES_MIN, 2 * this.#numbers.size);

@@ -9,7 +9,7 @@
  * that are in memory, begin again with one block. So a scan reads at most twice what it needs. One that comes from other files may say how far it has come.
  *
  * Once stretches are as large as they get, up to three more are asked for early, so that requests overlap: one more whenever the cursor has to wait, and
- * together no more than half of what it has come through.
+ * together no more than a quarter of what it has come through.
  *
  * Invariants:
  * - Reads begin when the cursor is called, never when another read ends: one that is left asks for nothing more.
@@ -26,6 +26,8 @@ import type { Reading, Stretch } from './joined-reads.ts';
 
 /** So many stretches are asked for early at most. */
 const EARLY_MAX = 3;
+/** For each of them a cursor has come through so many: it may be left at any moment. */
+const PASSED_PER_EARLY = 4;
 
 /** Tells whether a block is worth reading. */
 type IsWanted = (ordinal: number) => boolean;
@@ -197,7 +199,7 @@ export class ReadAhead {
     signal: AbortSignal | undefined,
   ): void {
     if (windowBytes === 0 || windowBytes < this.#windowBytesMax) return;
-    const earned = Math.floor(this.#passedBytes / (2 * windowBytes));
+    const earned = Math.floor(this.#passedBytes / (PASSED_PER_EARLY * windowBytes));
     this.#earlyWanted = Math.min(this.#earlyWanted + (hasToWait ? 1 : 0), earned, EARLY_MAX);
     this.#askEarly(first, end, this.#earlyWanted, windowBytes, signal);
   }

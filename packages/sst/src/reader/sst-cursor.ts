@@ -21,7 +21,7 @@
  * - After {@link END} the cursor stands before the first or after the last row: a move the other way comes back.
  * - A load that a move or a release has overtaken moves nothing.
  */
-import { ClorthoError, EMPTY_BYTES, systemClock } from '@clortho/base';
+import { ClorthoError, EMPTY_BYTES, type KeyInterval, systemClock } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import { nextNeeded, previousNeeded } from '../block/versions.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
@@ -67,6 +67,7 @@ export class SstCursor implements BlockCursor {
   readonly #hasOperands: boolean;
   readonly #mayMatch: MayMatch | undefined;
   readonly #ahead: ReadAhead;
+  #aheadWithin: KeyInterval | undefined;
   readonly #memory: WorkMemory | undefined;
   readonly #lower: Uint8Array | undefined;
   readonly #upper: Uint8Array | undefined;
@@ -244,9 +245,10 @@ export class SstCursor implements BlockCursor {
     return this.#showPicked(versions.pop());
   }
 
-  /** Lets it hold and ask for so many bytes at most, half of them in one read, until the cursor is released: for one of many that are merged. */
-  limitReadAhead(bytes: number): void {
+  /** Lets it hold and ask for so many bytes at most, half of them in one read, until the cursor is released: for one of many that are merged. With `within`, which is borrowed as long, it reads no more than a block ahead beyond those keys. */
+  limitReadAhead(bytes: number, within?: KeyInterval): void {
     this.#ahead.bytesMax = bytes;
+    this.#aheadWithin = within;
   }
 
   /**
@@ -278,6 +280,7 @@ export class SstCursor implements BlockCursor {
     this.blocksSkipped = 0;
     this.blocksRead = 0;
     this.#ahead.clear();
+    this.#aheadWithin = undefined;
     this.#isDropped ||= this.#loads > 0;
     if (this.#pool === undefined || this.#isDropped) return;
     // Twice in the pool, it would serve two reads at once.
@@ -448,13 +451,21 @@ export class SstCursor implements BlockCursor {
     return this.#blocks.resident(ordinal, this.#memory) ?? this.#ahead.block(ordinal);
   }
 
+  /** Whoever scans up to a key looks at one more, which may be in the next block. */
+  #isBeyond(ordinal: number): boolean {
+    if (this.#aheadWithin === undefined) return false;
+    const { start, end } = this.#aheadWithin;
+    if (end !== undefined && ordinal > this.#index.find(end, Number.POSITIVE_INFINITY) + 1) return true;
+    return ordinal < this.#index.find(start, Number.POSITIVE_INFINITY);
+  }
+
   #fetch(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
     const direction = this.#wish === LAST || this.#wish === BEFORE ? -1 : 1;
     const movesOn =
       (this.#wish === FIRST || this.#wish === LAST) && direction * (ordinal - this.#ordinal) > 0;
     const from = movesOn ? this.#ordinal : undefined;
     const isWanted = (next: number): boolean =>
-      next >= this.#firstBlock && next < this.#endBlock && this.#mayShow(next);
+      next >= this.#firstBlock && next < this.#endBlock && !this.#isBeyond(next) && this.#mayShow(next);
     const needsNext =
       this.#wish === LOWER_BOUND && this.#index.isFollowedBy(ordinal, this.#wishKey) && isWanted(ordinal + 1);
     return this.#ahead.load(ordinal, direction, from, needsNext, isWanted, signal);
