@@ -373,24 +373,43 @@ describe.each([false, true])('a scan of many small files, backwards=%s', (revers
 describe.each([false, true])('cold scans, backwards=%s', (reverse) => {
   const [RUNS, EACH] = [40, 24];
 
-  /** Returns a cold store of runs that overlap, and how many round trips it has waited for. */
+  /** Returns a cold store of runs that overlap, how many round trips it has waited for, and how many requests it has had at once. */
   async function newStore(runs: number, rows: number) {
     const backends = newBackends();
     const families = { default: { codec: 'none' } } as const;
     await using writer = await open('memory:', { ...quiet, ...backends, families });
-    const value = new Uint8Array(16 * KIB);
+    const value = new Uint8Array(32 * KIB);
     for (let run = 0; run < runs; run += 1)
       await writer.write(
         Array.from({ length: rows }, (_, row) => ({ type: 'put', key: keyOf(row * runs + run), value })),
       );
-    const seen = { trips: 0 };
+    const seen = { trips: 0, atOnce: 0 };
+    let waiting = 0;
     const objects = hookedObjects(backends.objects, async () => {
       const trip = seen.trips + 1;
+      seen.atOnce = Math.max(seen.atOnce, ++waiting);
       await systemClock.sleep(5);
+      waiting -= 1;
       seen.trips = Math.max(seen.trips, trip);
     });
     return { store: await open('memory:', { ...quiet, ...backends, objects }), seen };
   }
+
+  it('that wait a few times ask for nothing early, and long ones for 32 stretches at most', async () => {
+    const { store, seen } = await newStore(RUNS, EACH);
+    await rowsOf(store.scan({ reverse, limit: 1 }));
+    seen.atOnce = 0;
+    await rowsOf(store.scan({ reverse, limit: 8 }));
+    expect(seen.atOnce).toBe(1);
+    await store.close();
+    const long = await newStore(2 * RUNS, EACH);
+    let rows = 0;
+    for await (const _ of long.store.scan({ reverse })) if (++rows === 1) long.seen.atOnce = 0;
+    expect(long.seen.atOnce).toBeGreaterThan(16);
+    // And the one that is waited for.
+    expect(long.seen.atOnce).toBeLessThanOrEqual(32 + 1);
+    await long.store.close();
+  });
 
   it('of many runs do not wait for one after the other, and read nothing twice', async () => {
     const { store, seen } = await newStore(RUNS, EACH);

@@ -26,10 +26,14 @@ class Scene {
   hook: (offset: number) => unknown = () => undefined;
 
   async cursor(): Promise<SstCursor> {
+    return (await this.open()).cursor();
+  }
+
+  async open(): Promise<Sst> {
     const source = { read: this.#read, isBusy: () => this.isBusy };
     const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: STRETCH_BYTES });
     [this.reads, this.bytes] = [0, 0];
-    return sst.cursor();
+    return sst;
   }
 
   readonly #read = async (offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array> => {
@@ -111,6 +115,23 @@ describe.each([1, -1])('a cursor that moves by %i', (direction) => {
       cursor.prefetch();
       expect(scene.bytes).toBeLessThan((3 * at * bytes.length) / ROWS + 4 * 1024);
     }
+  });
+
+  it('shares what it has prefetched with another, until both are done', async () => {
+    const scene = new Scene();
+    const sst = await scene.open();
+    const cursors = [sst.cursor(), sst.cursor()];
+    for (const cursor of cursors) {
+      await walk(cursor, 0, 1);
+      cursor.prefetch();
+      await expect.poll(() => scene.waiting).toBe(0);
+    }
+    expect(scene.reads).toBe(3);
+    for (const cursor of cursors) await walk(cursor, 1, 12);
+    expect(scene.reads).toBe(3);
+    for (const cursor of cursors) cursor.release();
+    await walk(sst.cursor(), 0, 12);
+    expect(scene.reads).toBe(5);
   });
 
   it.each(['fails', 'is given up'])('asks again for a prefetch that %s', async (fate) => {
