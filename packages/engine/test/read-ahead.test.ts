@@ -374,7 +374,7 @@ describe.each([false, true])('cold scans, backwards=%s', (reverse) => {
   const [RUNS, EACH] = [40, 24];
 
   /** Returns a cold store of runs that overlap, how many round trips it has waited for, and how many requests it has had at once. */
-  async function newStore(runs: number, rows: number) {
+  async function newStore(runs: number, rows: number, isLocal = false) {
     const backends = newBackends();
     const families = { default: { codec: 'none' } } as const;
     await using writer = await open('memory:', { ...quiet, ...backends, families });
@@ -392,7 +392,10 @@ describe.each([false, true])('cold scans, backwards=%s', (reverse) => {
       waiting -= 1;
       seen.trips = Math.max(seen.trips, trip);
     });
-    return { store: await open('memory:', { ...quiet, ...backends, objects }), seen };
+    return {
+      store: await open('memory:', { ...quiet, ...backends, objects: { ...objects, isLocal } }),
+      seen,
+    };
   }
 
   it('that wait a few times ask for nothing early, and long ones for 32 stretches at most', async () => {
@@ -409,6 +412,14 @@ describe.each([false, true])('cold scans, backwards=%s', (reverse) => {
     // And the one that is waited for.
     expect(long.seen.atOnce).toBeLessThanOrEqual(32 + 1);
     await long.store.close();
+  });
+
+  it('of a folder ask for nothing early', async () => {
+    const { store, seen } = await newStore(4, EACH, true);
+    let rows = 0;
+    for await (const _ of store.scan({ reverse })) if (++rows === 1) seen.atOnce = 0;
+    expect(seen.atOnce).toBe(1);
+    await store.close();
   });
 
   it('of many runs do not wait for one after the other, and read nothing twice', async () => {

@@ -144,7 +144,7 @@ export class ShardCursor {
       for (const input of inputs) input.limitReadAhead(tables.readAheadShare(inputs.length), interval);
     this.#loads += 1;
     if (this.#loads < PREFETCH_FROM_LOADS || inputs.length === 1) return;
-    for (let left = Math.min(inputs.length, PREFETCHES_PER_LOAD); left > 0 && !tables.isBusy; left -= 1)
+    for (let left = Math.min(inputs.length, PREFETCHES_PER_LOAD); left > 0 && tables.mayReadEarly; left -= 1)
       inputs[this.#prefetches++ % inputs.length]?.prefetch(signal);
   }
 

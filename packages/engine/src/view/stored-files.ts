@@ -86,9 +86,9 @@ export class StoredFiles {
     return this.#context.objects.releasesBytes === true;
   }
 
-  /** Whether so many reads are under way that one which nobody waits for yet would hold up others. */
-  get isBusy(): boolean {
-    return this.#reads >= BUSY_READS;
+  /** Whether a read is worth it that nobody waits for yet: from a folder it only takes memory, and among many it holds up others. */
+  get mayReadEarly(): boolean {
+    return this.#context.objects.isLocal !== true && this.#reads < BUSY_READS;
   }
 
   /** The counters of the cache on disk, if there is one. */

@@ -102,9 +102,9 @@ export class Tables {
     return bytesMax - bytes;
   }
 
-  /** See {@link StoredFiles.isBusy}. */
-  get isBusy(): boolean {
-    return this.#context.files.isBusy;
+  /** See {@link StoredFiles.mayReadEarly}. */
+  get mayReadEarly(): boolean {
+    return this.#context.files.mayReadEarly;
   }
 
   /** Returns how much each of so many cursors of one read may read ahead. */
@@ -332,7 +332,7 @@ export class Tables {
     return {
       read: (offset, length, signal) => files.read(file, offset, length, signal),
       readNear: (offset, length) => files.readNear(file, offset, length),
-      isBusy: () => files.isBusy,
+      mayReadEarly: () => files.mayReadEarly,
       distrust: () => files.distrust(file),
     };
   }

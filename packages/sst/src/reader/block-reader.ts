@@ -65,9 +65,9 @@ export class BlockReader {
       cache === undefined ? 0 : 'file' in cache ? cache.file * BLOCKS_MAX : cache.firstKey;
   }
 
-  /** Whether nothing is to be read before it is needed. */
-  get isBusy(): boolean {
-    return this.#source?.isBusy?.() === true;
+  /** Whether something may be read before it is needed. */
+  get mayReadEarly(): boolean {
+    return this.#source?.mayReadEarly?.() !== false;
   }
 
   /** Returns a block if that needs no waiting; decoded into `memory`, past the cache, if there is any. */

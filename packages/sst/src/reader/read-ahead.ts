@@ -218,7 +218,7 @@ export class ReadAhead {
     this.#early ??= new EarlyStretches(blocks);
     if (this.#early.length === 0) this.#beyond = direction === 1 ? end : first - 1;
     try {
-      while (this.#early.length < count && !blocks.isBusy && isWanted(this.#beyond)) {
+      while (this.#early.length < count && blocks.mayReadEarly && isWanted(this.#beyond)) {
         const next = this.#beyond;
         if (blocks.isResident(next) || blocks.sharedStretch(next) !== undefined) return;
         const [from, to] = this.#stretchFrom(next, direction, windowBytes, isWanted);

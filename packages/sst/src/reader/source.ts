@@ -6,8 +6,8 @@ export interface SstSource {
   read(offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array>;
   /** As {@link read} where that costs so little that it may as well be done again, as from a local disk; else `undefined`, at once if it can tell. */
   readNear?(offset: number, length: number): Promise<Uint8Array | undefined> | undefined;
-  /** Tells whether so many reads are under way that none is to be begun before it is needed. */
-  isBusy?(): boolean;
+  /** Tells whether a read may be begun now that is not needed yet; by default it may. */
+  mayReadEarly?(): boolean;
   /** Told that bytes which it returned are damaged: a source that keeps copies forgets them, and reads again. */
   distrust?(): void;
   /** Told that nobody looks at the bytes of a read any more; only of those for `storedBlocks()`, and not of all. */

@@ -30,7 +30,7 @@ class Scene {
   }
 
   async open(): Promise<Sst> {
-    const source = { read: this.#read, isBusy: () => this.isBusy };
+    const source = { read: this.#read, mayReadEarly: () => !this.isBusy };
     const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: STRETCH_BYTES });
     [this.reads, this.bytes] = [0, 0];
     return sst;
