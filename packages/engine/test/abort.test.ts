@@ -384,6 +384,22 @@ describe('a call that is given up', () => {
     expect(await store.get('k')).toBeUndefined();
   });
 
+  it('by closing the store ends the requests of a garbage collection', async () => {
+    const backends = newBackends();
+    const gate = newGate();
+    const signals: (AbortSignal | undefined)[] = [];
+    const objects = hookedObjects(backends.objects, (call, key, signal) =>
+      call === 'list' && key === 'sst/' && signals.push(signal) ? abortable(gate.wait(), signal) : undefined,
+    );
+    await (await open('memory:', { ...quiet, ...backends })).close();
+    const store = await open('memory:', { ...quiet, ...backends, objects });
+    const code = codeOf(() => store.gc());
+    await gate.reached;
+    await store.close();
+    expect(signals.map((signal) => signal?.aborted)).toEqual([true]);
+    expect(await code).toBe('CLORTHO_CLOSED');
+  });
+
   it('by closing the store reads nothing more in a transaction', async () => {
     const store = await open('memory:', quiet);
     await store.put('k', 'v');

@@ -49,7 +49,7 @@ export class Snapshot {
   readonly #reader: ObservedReader;
   #closed = false;
 
-  /** Pins the newest state of all shards. Once `signal` has aborted, no time is closed and nothing is put. */
+  /** Pins the newest state of all shards. Once `signal` has aborted, it begins neither to close a time nor to put anything. */
   static async take(context: SnapshotContext, signal: AbortSignal): Promise<Snapshot> {
     const { manifest, keeper, session, settle } = context;
     const { view, pin } = await session.pin(async () => {
