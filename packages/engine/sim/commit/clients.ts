@@ -35,6 +35,7 @@ const ACTIONS: Readonly<Record<Scenario['actions'][number][1], (client: Client) 
   scan: scanLatest,
   past: readPast,
   snapshot: readSnapshot,
+  compactPinned: (client) => readSnapshot(client, () => client.store.compact()),
 };
 
 /** Makes one of some calls of a client. */
@@ -169,7 +170,7 @@ async function readPast(client: Client): Promise<void> {
 }
 
 /** Takes a snapshot, reads it at once and again after a while: both show the moment at which it was taken. */
-async function readSnapshot(client: Client): Promise<void> {
+async function readSnapshot(client: Client, whenTaken?: () => Promise<unknown>): Promise<void> {
   const { store, process, world } = client;
   const { random, scenario } = world;
   const openMs = between(random, 0, scenario.snapshotMsMax);
@@ -177,6 +178,7 @@ async function readSnapshot(client: Client): Promise<void> {
     const snapshot = await store.snapshot();
     taken();
     try {
+      await whenTaken?.();
       const first = await seenIn(snapshot.scan(), scenario.keys);
       await process.clock.sleep(openMs);
       if (isHeads(random)) return [...first, ...(await seenIn(snapshot.scan(), scenario.keys))];

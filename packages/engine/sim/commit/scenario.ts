@@ -5,7 +5,7 @@
  *     times     reads of times that have not been closed yet, between writers whose clocks differ
  *     garbage   slow uploads and swaps while two keepers compact and collect without rest
  *     pins      snapshots taken slowly and read for long, while two keepers compact and collect
- *     window    snapshots taken quickly and often, while one keeper compacts quickly and another collects slowly
+ *     window    snapshots taken quickly and often, many with a compaction on their heels, while others collect slowly
  *     scans     unpinned scans over all shards that are read slowly, while files vanish under them
  *     lapse     snapshots whose pins cannot be renewed, until others end them
  *     merges    compaction that takes many passes of collection by others from its first upload to its commit
@@ -20,7 +20,15 @@ import type { FaultRates, ScriptedFault } from '@clortho/testkit';
 import { between, pick, pickWeighted } from './draw.ts';
 
 /** What a client may do. */
-export type Action = 'batch' | 'putIf' | 'transact' | 'latest' | 'scan' | 'past' | 'snapshot';
+export type Action =
+  | 'batch'
+  | 'putIf'
+  | 'transact'
+  | 'latest'
+  | 'scan'
+  | 'past'
+  | 'snapshot'
+  | 'compactPinned';
 
 /** How calls of one kind of process travel. */
 export interface Journey {
@@ -249,7 +257,10 @@ function windowOf(even: Scenario): Scenario {
     actions: [[1, 'batch']],
     readers: 1,
     readerCalls: 16,
-    readerActions: [[1, 'snapshot']],
+    readerActions: [
+      [1, 'snapshot'],
+      [2, 'compactPinned'],
+    ],
     snapshotMsMax: 8000,
     pauseMsMax: 8000,
     rounds: 6,
