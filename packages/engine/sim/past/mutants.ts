@@ -2,6 +2,7 @@
 import type { Mutant } from '../commit/mutants/mutant.ts';
 
 const SHARD_CURSOR = 'engine/dist/read/shard-cursor.js';
+const PRUNING = 'engine/dist/read/pruning.js';
 const SCAN_LEG = 'engine/dist/read/scan-leg.js';
 const LOOKUP = 'engine/dist/read/lookup.js';
 const TIME_OF_READ = 'engine/dist/read/time-of-read.js';
@@ -18,7 +19,7 @@ export const PAST_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'engine/dist/read/matching-rows.js',
-        find: 'hidden.some((file) => file.maxTimestamp > row.timestamp && holdsKey(file, row.key))',
+        find: 'skipped.file.maxTimestamp > row.timestamp && holdsKey(skipped, row.key)',
         replace: 'false',
       },
     ],
@@ -28,9 +29,9 @@ export const PAST_MUTANTS: readonly Mutant[] = [
     name: 'statistics skip a delta file of operands',
     edits: [
       {
-        file: SHARD_CURSOR,
-        find: '[...operands.filter(countAll), ...plain.filter(matches)]',
-        replace: '[...operands.filter(matches), ...plain.filter(matches)]',
+        file: PRUNING,
+        find: 'if (hasOperands(file))\n            return false;',
+        replace: '',
       },
     ],
     runsMax: 400,

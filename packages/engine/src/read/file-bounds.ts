@@ -2,18 +2,13 @@
 import { compareBytes, type KeyInterval } from '@clortho/base';
 import { spanOf } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
-import type { MayMatch, Sst, SstCursor } from '@clortho/sst';
+import type { Sst, SstCursor, SstCursorOptions } from '@clortho/sst';
 
-/**
- * Returns a cursor over the rows of `sst` that `file`, which may be a part of it, shows. `predicate` skips no block of a delta file
- * with merge operands: what they come to, their own statistics do not tell.
- */
-export function cursorWithin(sst: Sst, file: FileEntry, predicate?: MayMatch): SstCursor {
+/** Returns a cursor over the rows of `sst` that `file`, which may be a part of it, shows. */
+export function cursorWithin(sst: Sst, file: FileEntry, options?: SstCursorOptions): SstCursor {
   const { minKey, maxKey } = sst.summary;
-  const mayMatch = file.tier === 'delta' && file.merges > 0 ? undefined : predicate;
   const isCut = compareBytes(minKey, file.lower) < 0 || !isBelowUpper(file, maxKey);
-  if (!isCut && mayMatch === undefined) return sst.cursor();
-  return sst.cursor({ mayMatch, ...(isCut ? { lower: file.lower, upper: file.upper } : {}) });
+  return sst.cursor(isCut ? { ...options, lower: file.lower, upper: file.upper } : options);
 }
 
 /** Tells whether `key` lies within the bounds of the file. */
@@ -22,7 +17,7 @@ export function holdsKey(file: Pick<FileEntry, 'lower' | 'upper'>, key: Uint8Arr
 }
 
 /** Tells whether the bounds of the file and the interval have keys in common. */
-export function overlaps(file: FileEntry, { start, end }: KeyInterval): boolean {
+export function overlaps(file: Pick<FileEntry, 'lower' | 'upper'>, { start, end }: KeyInterval): boolean {
   return (end === undefined || compareBytes(file.lower, end) < 0) && isBelowUpper(file, start);
 }
 

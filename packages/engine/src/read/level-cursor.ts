@@ -12,14 +12,15 @@ import {
   type Block,
   type BlockCursor,
   END,
-  type MayMatch,
   ROW,
   ShownRow,
+  type Sst,
   type SstCursor,
   type Step,
 } from '@clortho/sst';
 import type { Tables } from '../view/tables.ts';
 import { cursorWithin, isBelowUpper } from './file-bounds.ts';
+import type { Pruning } from './pruning.ts';
 
 /** Counts of blocks over all files that the cursor visited. */
 export interface BlockCounts {
@@ -44,7 +45,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   bytesPassed = 0;
   readonly #tables: Tables;
   readonly #files: readonly FileEntry[];
-  readonly #mayMatch: MayMatch | undefined;
+  readonly #pruning: Pruning | undefined;
   readonly #counts: BlockCounts;
   #index = -1;
   #cursor: SstCursor | undefined;
@@ -59,12 +60,12 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   #isResuming = false;
 
   /** `files` are in key order and disjoint. `counts` grows as files are left. */
-  constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, mayMatch?: MayMatch) {
+  constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, pruning?: Pruning) {
     super();
     this.#tables = tables;
     this.#files = files;
     this.#counts = counts;
-    this.#mayMatch = mayMatch;
+    this.#pruning = pruning;
   }
 
   get block(): Block | undefined {
@@ -136,8 +137,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
       return this.#arrive(await this.#cursor.load(signal));
     }
     const file = this.#files[this.#index] as FileEntry;
-    this.#cursor = cursorWithin(await this.#tables.open(file, signal), file, this.#mayMatch);
-    return this.#arrive(this.#entering(this.#cursor));
+    return this.#arrive(this.#moveInto(await this.#tables.open(file, signal), file));
   }
 
   /** As {@link SstCursor.prefetch}, within the file under the cursor. */
@@ -177,9 +177,12 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     const file = this.#files[index];
     if (file === undefined) return END;
     const sst = this.#tables.get(file);
-    if (sst === undefined) return BLOCKED;
-    this.#cursor = cursorWithin(sst, file, this.#mayMatch);
-    return move(this.#cursor);
+    return sst === undefined ? BLOCKED : this.#moveInto(sst, file);
+  }
+
+  #moveInto(sst: Sst, file: FileEntry): Step {
+    this.#cursor = cursorWithin(sst, file, this.#pruning?.optionsOf(sst, file));
+    return this.#entering(this.#cursor);
   }
 
   /** Goes on to the next file that has a row, if the one under the cursor has none. */

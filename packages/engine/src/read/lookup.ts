@@ -83,6 +83,11 @@ export class Lookup {
     return this.#group.length;
   }
 
+  /** The timestamp of the newest of them, of whatever kind. */
+  get newestTimestamp(): number | undefined {
+    return this.#group.length > 0 ? this.#group.timestamps[0] : undefined;
+  }
+
   /**
    * Begins the lookup of `key`, which must not change until the lookup ends; `hash` is its own, if that is known. Above `writtenUpTo`
    * nobody has written it.

@@ -1,5 +1,5 @@
 /**
- * The lookups of one `getMany`, run in rounds: all go as far as memory lets them, then what they wait for is loaded, by file and block.
+ * The lookups of many keys, run in rounds: all go as far as memory lets them, then what they wait for is loaded, by file and block.
  *
  *     keys       a  b  c  d  e  f
  *     wait for   7  2  7  3  9  2        loaded   | 2: b f | 3: d |  | 7: a c |  | 9: e |        neighbours in one request
@@ -31,6 +31,19 @@ const REPEATED_FRACTION = 1 / 16;
 /** Returns what is to be read for the key of a place; `undefined` if it has set the value itself. */
 type TargetOf = (key: Uint8Array, place: number) => LookupTarget | undefined;
 
+/** Returns what a lookup that has all its versions comes to. */
+export type Conclude<T> = (
+  lookup: Lookup,
+  target: LookupTarget,
+  key: Uint8Array,
+  signal: AbortSignal | undefined,
+) => T | undefined | Promise<T | undefined>;
+
+/** Concludes with what `use` makes of the version that is found, or with `undefined`. */
+export function resolvingTo<T>(use: UseFound<T>): Conclude<T> {
+  return (lookup, target, key, signal) => resolveLookup(lookup, target, key, use, signal);
+}
+
 /** A lookup, and where its value belongs. */
 class Running {
   readonly lookup = new Lookup();
@@ -49,7 +62,7 @@ interface Group {
 /** See the module. One call at a time. */
 export class Lookups<T> {
   readonly #values: (T | undefined)[];
-  readonly #use: UseFound<T>;
+  readonly #conclude: Conclude<T>;
   readonly #turns: Turns;
   readonly #clock: Clock;
   readonly #signal: AbortSignal | undefined;
@@ -60,18 +73,23 @@ export class Lookups<T> {
   #loads = 0;
   #repeats = 0;
 
-  /** Sets places of `values` to what `use` makes of the versions that are found, or to `undefined`. */
+  /** Sets places of `values` to what the lookups come to. */
   constructor(
     values: (T | undefined)[],
-    use: UseFound<T>,
+    conclude: Conclude<T>,
     { turns, clock }: { readonly turns: Turns; readonly clock: Clock },
     signal: AbortSignal | undefined,
   ) {
     this.#values = values;
-    this.#use = use;
+    this.#conclude = conclude;
     this.#turns = turns;
     this.#clock = clock;
     this.#signal = signal;
+  }
+
+  /** Whether memory could not answer all of them. */
+  get haveLoaded(): boolean {
+    return this.#loads > 0;
   }
 
   /** Looks up keys, which must not change any more. */
@@ -146,7 +164,7 @@ export class Lookups<T> {
     this.#turns.noteFiles((target as LookupTarget).files.delta.length);
     if (lookup.step() === BLOCKED) this.#blocked.push(running);
     else {
-      const value = resolveLookup(lookup, target as LookupTarget, key, this.#use, this.#signal);
+      const value = this.#conclude(lookup, target as LookupTarget, key, this.#signal);
       if (value instanceof Promise) return value.then((found) => this.#end(running, found));
       this.#end(running, value);
     }

@@ -34,7 +34,8 @@ import { GatheredRows } from './gathered-rows.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { LookupTarget } from './lookup.ts';
-import { matchingRows } from './matching-rows.ts';
+import { MatchingRows } from './matching-rows.ts';
+import type { Pruning } from './pruning.ts';
 import { ReadTime } from './read-time.ts';
 import { HIDDEN_KEYS_MAX, ShardScan } from './scan-shard.ts';
 import { ShardRange } from './shard-cursor.ts';
@@ -96,6 +97,7 @@ export class RangeScan {
   readonly #now: number;
   readonly #report = new ReadCounts();
   readonly #rows = new GatheredRows();
+  readonly #matching: MatchingRows | undefined;
   /** The rows of the next chunk at most. */
   #rowsMax: number;
   #view: StoreView;
@@ -124,6 +126,7 @@ export class RangeScan {
     this.#context = context;
     this.#family = family;
     this.#options = options;
+    this.#matching = options.prune && new MatchingRows(context, options.prune, options.signal);
     this.#first = view;
     this.#timestamp = timestamp;
     this.#range = range;
@@ -159,6 +162,7 @@ export class RangeScan {
   close(): Promise<void> | undefined {
     this.#left = 0;
     this.#rows.clear();
+    this.#matching?.clear();
     if (this.#loading !== undefined) return this.#closeAfter(this.#loading);
     this.#leaveShard();
     return undefined;
@@ -181,7 +185,7 @@ export class RangeScan {
   }
 
   async #nextSlowly(): Promise<GatheredRows | undefined> {
-    const { prune, signal } = this.#options;
+    const { signal } = this.#options;
     const { turns } = this.#context;
     for (let keys = this.#rowsMax; ; keys = HIDDEN_KEYS_MAX) {
       throwIfAborted(signal);
@@ -194,7 +198,7 @@ export class RangeScan {
         for (let turn = turns.goOn(keys); turn !== undefined && !signal?.aborted; turn = turns.goOn(keys))
           await turn;
         throwIfAborted(signal);
-        const chunk = prune === undefined ? this.#fill() : await this.#fillMatching(prune);
+        const chunk = this.#matching === undefined ? this.#fill() : await this.#fillMatching(this.#matching);
         if (chunk !== BLOCKED) return chunk;
       } catch (error) {
         await this.#startOver(error);
@@ -206,6 +210,7 @@ export class RangeScan {
   async #startOver(error: unknown): Promise<void> {
     this.#loading = undefined;
     this.#rows.clear();
+    this.#matching?.clear();
     this.#leaveShard();
     this.#done = 0;
     if (this.#beginningsLeft > 0 && isClorthoError(error, 'CLORTHO_HISTORY_TRUNCATED')) {
@@ -242,29 +247,25 @@ export class RangeScan {
   }
 
   /** As {@link #fill}, of rows that a predicate takes. */
-  async #fillMatching(
-    prune: NonNullable<RangeScanOptions['prune']>,
-  ): Promise<GatheredRows | undefined | typeof BLOCKED> {
+  async #fillMatching(matching: MatchingRows): Promise<GatheredRows | undefined | typeof BLOCKED> {
     const rows = this.#rows;
     const { turns } = this.#context;
     const { signal } = this.#options;
     while (this.#left > 0) {
+      if (this.#handOut(matching)) return rows;
       const shard = this.#shard ?? this.#enterShard();
       if (shard === undefined) return undefined;
+      const { target, pruning } = shard.range;
       const folded = new Set<number>();
       const step = shard.fill(rows, this.#rowsMax, CHUNK_BYTES, (row) => folded.add(row));
       const read = rows.length > 0 ? rows.takeChunk() : undefined;
-      if (read !== undefined) {
-        const { hidden } = shard;
-        const target = this.#targetOf(this.#positionAt(this.#done));
-        const limit = this.#left;
-        for (const row of await matchingRows(read, { prune, target, hidden, folded, limit, signal }))
-          rows.addRow(row);
-        this.#left -= rows.length;
-        this.#pass(read.key(read.length - 1));
+      if (read !== undefined) matching.add(read, folded, pruning as Pruning, this.#left);
+      if (step === END || matching.isDue(this.#left)) {
+        const last = await matching.check(target);
+        if (last !== undefined) this.#pass(last);
       }
       if (step === END) this.#leaveShard();
-      if (rows.length > 0) return rows;
+      if (this.#handOut(matching)) return rows;
       if (step === BLOCKED) {
         this.#load();
         return BLOCKED;
@@ -275,6 +276,15 @@ export class RangeScan {
       throwIfAborted(signal);
     }
     return undefined;
+  }
+
+  /** Gathers rows that were checked, and tells whether there are any. */
+  #handOut(matching: MatchingRows): boolean {
+    const rows = this.#rows;
+    matching.handOut(rows, Math.min(CHUNK_ROWS, this.#left), CHUNK_BYTES);
+    this.#left -= rows.length;
+    if (rows.length > 0) this.#beginningsLeft = 0;
+    return rows.length > 0;
   }
 
   /** Notes that rows of the view were read up to the key `last`; the next chunk is larger. */
@@ -292,7 +302,7 @@ export class RangeScan {
   /** Notes where a load has led: past keys that have no row to show, which a scan that starts over need not go through again. */
   #arrive(): void {
     const next = this.#shard?.nextKey();
-    if (next === undefined) return;
+    if (next === undefined || this.#matching?.areUnchecked === true) return;
     const { start, end } = this.#rest;
     const reached =
       this.#options.reverse === true ? keyInterval(start, keySuccessor(next)) : keyInterval(next, end);

@@ -50,7 +50,7 @@ import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { isSteady, type KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
-import { GETS_IN_FLIGHT_MAX, Lookups } from './lookups.ts';
+import { GETS_IN_FLIGHT_MAX, Lookups, resolvingTo } from './lookups.ts';
 import { INDEXED, PlainLookup } from './plain-lookup.ts';
 import { RangeScan, type ScanStart } from './range-scan.ts';
 import { checkStillKept, readHistory } from './read-history.ts';
@@ -202,7 +202,7 @@ export class Reader {
     const now = this.#nowOf(family);
     return this.#restarting(view, signal, async (known) => {
       const found = new Array<FoundVersion | undefined>(keys.length);
-      await new Lookups(found, foundOf, this.#context, signal).run(keys, (key) => {
+      await new Lookups(found, resolvingTo(foundOf), this.#context, signal).run(keys, (key) => {
         const state = stateOf(known, key);
         return this.#target(state, family, latestTime(state, now));
       });
@@ -432,14 +432,17 @@ export class Reader {
     return this.#restarting(first, options.signal, async (view) => {
       const asOf = await this.#settle(view, options, keys);
       const values = new Array<OwnBytes | undefined>(keys.length);
-      await new Lookups(values, this.#valueOf, this.#context, options.signal).run(keys, (key, place) => {
-        const state = stateOf(asOf.view, key);
-        const found = this.#peekAt(state, family, key, asOf.timestamp, now);
-        if (found === NOT_RESIDENT)
-          return this.#target(state, family, timeOf(state, family, asOf.timestamp, now));
-        values[place] = found;
-        return undefined;
-      });
+      await new Lookups(values, resolvingTo(this.#valueOf), this.#context, options.signal).run(
+        keys,
+        (key, place) => {
+          const state = stateOf(asOf.view, key);
+          const found = this.#peekAt(state, family, key, asOf.timestamp, now);
+          if (found === NOT_RESIDENT)
+            return this.#target(state, family, timeOf(state, family, asOf.timestamp, now));
+          values[place] = found;
+          return undefined;
+        },
+      );
       return values;
     });
   }

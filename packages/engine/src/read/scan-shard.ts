@@ -9,7 +9,7 @@
  *
  * Invariants:
  * - Rows come in key order (reversed with `reverse`), each key at most once. Current is trusted to have one row per key, also across blocks.
- * - A row that is gathered is what a point lookup at the same time finds, unless files or blocks were skipped by `mayMatch`.
+ * - A row that is gathered is what a point lookup at the same time finds, unless files or blocks were skipped by their statistics.
  */
 import { abortable, isEmptyInterval, type KeyInterval, keyInterval } from '@clortho/base';
 import {
@@ -20,7 +20,6 @@ import {
   VersionGroup,
   type VersionRules,
 } from '@clortho/compaction';
-import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, ROW, type Step } from '@clortho/sst';
 import { allEnded } from '../finishes-within.ts';
 import type { GatheredRows } from './gathered-rows.ts';
@@ -61,9 +60,9 @@ export class ShardScan {
     this.#leg = new ScanLeg(range, range.interval, NO_FLOOR);
   }
 
-  /** Delta files of which all or some rows may have been skipped. */
-  get hidden(): readonly FileEntry[] {
-    return this.#leg.sources.hidden;
+  /** What it scans. */
+  get range(): ShardRange {
+    return this.#range;
   }
 
   /**
@@ -110,7 +109,7 @@ export class ShardScan {
     bytesMax: number,
     onFolded: ((row: number) => void) | undefined,
   ): Step {
-    const { target, mayMatch } = this.#range;
+    const { target, pruning } = this.#range;
     const { time } = target;
     const collect = this.#range.reverse ? collectGroupBackward : collectGroup;
     let hidden = 0;
@@ -139,7 +138,7 @@ export class ShardScan {
       } else {
         this.#hiddenKeys?.endAt(group);
         if (group.kinds[0] === MERGE) onFolded?.(into.length);
-        if (resolved.owned && mayMatch === undefined) noteFold(target, group, resolved);
+        if (resolved.owned && pruning === undefined) noteFold(target, group, resolved);
         into.addResolved(group, resolved);
       }
       passed += group.bytesPassed;

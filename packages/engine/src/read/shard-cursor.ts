@@ -9,29 +9,19 @@
  * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to.
  * - A scan of the newest state without a predicate does not go through the files of Current: most short ones have a limit and no end.
  * - Nothing is loaded here: a file that is not open is opened by the first load of its cursor, at the same time as the others'.
- * - With a predicate, base files and blocks that cannot match are skipped freely: nothing lies beneath them. Delta
- *   files are skipped as well, unless they hold merge operands; they are listed in `hidden`, because a row found
- *   elsewhere may be older than one that they hide, which the scan must check.
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
  *   however far the scan got. Files behind the end of a scan that was left are neither.
  */
-import { arrayOf, EMPTY_BYTES, type KeyInterval } from '@clortho/base';
+import { arrayOf, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import {
-  type BlockCursor,
-  type CollectorDefinition,
-  decodeStatistics,
-  type MayMatch,
-  type SstCursor,
-  type Statistics,
-  type Turn,
-} from '@clortho/sst';
+import type { BlockCursor, SstCursor, Turn } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Tables } from '../view/tables.ts';
 import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
 import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
+import { Pruning } from './pruning.ts';
 import { isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
 
 /** Files beyond so many are first looked into by their seeks, which take turns: that decodes an index. */
@@ -52,7 +42,7 @@ export class ShardRange {
   readonly rowsWanted: number;
   readonly report: PruneReport;
   /** Skips files and blocks by their statistics. */
-  readonly mayMatch: MayMatch | undefined;
+  readonly pruning: Pruning | undefined;
   /** Is asked between sources, where they are many. */
   readonly turn?: Turn | undefined;
 
@@ -70,15 +60,13 @@ export class ShardRange {
     this.reverse = reverse === true;
     this.rowsWanted = rowsWanted;
     this.report = report;
-    this.mayMatch = prune?.mayMatch;
+    this.pruning = prune && new Pruning(prune.mayMatch, target.family.collectors, this.reverse);
     this.turn = turn;
   }
 }
 
 /** The sources of a scan of one shard. */
 export class ShardCursor {
-  /** Delta files of which all or some rows may have been skipped. */
-  readonly hidden: readonly FileEntry[];
   /** Whether only files of Current are read: then no key has more than one row. */
   readonly isCurrentOnly: boolean;
   #inputs = NO_INPUTS;
@@ -87,39 +75,30 @@ export class ShardCursor {
   #prefetches = 0;
   readonly #tables: Tables;
   readonly #report: PruneReport;
-  readonly #mayMatch: MayMatch | undefined;
+  readonly #pruning: Pruning | undefined;
 
-  /** The sources of a part of a range that have something above `floor`. With `mayMatch`, skips by statistics and counts into `report`. */
-  constructor({ target, report, mayMatch }: ShardRange, interval: KeyInterval, floor: number) {
-    const { tables, family, files, time } = target;
+  /** The sources of a part of a range that have something above `floor`. With `pruning`, skips by statistics and counts into `report`. */
+  constructor({ target, report, pruning }: ShardRange, interval: KeyInterval, floor: number) {
+    const { tables, files, time } = target;
     let delta = wantedOf(files.delta, interval, time, floor);
     let current = currentWithin(files.current, interval);
     if (!time.latest || floor !== NO_FLOOR) current = wantedOf(current, interval, time, floor);
     let history = time.latest ? NO_FILES : wantedOf(files.history, interval, time, floor);
-    let hidden = NO_FILES;
-    if (mayMatch !== undefined) {
-      const countAll = (): true => {
-        report.filesRead += 1;
-        return true;
+    if (pruning !== undefined) {
+      const isRead = (file: FileEntry): boolean => {
+        const isSkipped = pruning.skips(file);
+        report[isSkipped ? 'filesSkipped' : 'filesRead'] += 1;
+        if (isSkipped) report.blocksSkipped += file.blocks;
+        return !isSkipped;
       };
-      const matches = (file: FileEntry): boolean => {
-        if (mayMatch(statisticsOf(file, family.collectors))) return countAll();
-        report.filesSkipped += 1;
-        report.blocksSkipped += file.blocks;
-        return false;
-      };
-      const operands = delta.filter((file) => file.merges > 0);
-      const plain = delta.filter((file) => file.merges === 0);
-      delta = [...operands.filter(countAll), ...plain.filter(matches)];
-      current = current.filter(matches);
-      history = history.filter(matches);
-      hidden = plain;
+      delta = delta.filter(isRead);
+      current = current.filter(isRead);
+      history = history.filter(isRead);
     }
-    this.hidden = hidden;
     this.isCurrentOnly = delta.length === 0 && history.length === 0;
     this.#tables = tables;
     this.#report = report;
-    this.#mayMatch = mayMatch;
+    this.#pruning = pruning;
     this.#addAll(delta);
     if (current.length > 0 && isOneLane(files.current)) this.#add(current as Readonly<Lane>);
     else this.#addAll(current);
@@ -154,7 +133,7 @@ export class ShardCursor {
       if (!(input instanceof LevelCursor)) leaveFile(input, this.#report);
       else {
         input.release();
-        if (this.#mayMatch !== undefined) this.#report.filesRead -= input.filesAhead;
+        if (this.#pruning !== undefined) this.#report.filesRead -= input.filesAhead;
       }
     }
   }
@@ -170,19 +149,12 @@ export class ShardCursor {
     const sst = isNear ? tables.get(lane[0]) : undefined;
     const input =
       sst === undefined
-        ? new LevelCursor(tables, lane, this.#report, this.#mayMatch)
-        : cursorWithin(sst, lane[0], this.#mayMatch);
+        ? new LevelCursor(tables, lane, this.#report, this.#pruning)
+        : cursorWithin(sst, lane[0], this.#pruning?.optionsOf(sst, lane[0]));
     // Mostly it is the only one, and the first push would make room for 17.
     if (this.#inputs === NO_INPUTS) this.#inputs = arrayOf(input);
     else this.#inputs.push(input);
   }
-}
-
-/** Returns the decoded statistics that the manifest has of a file. */
-function statisticsOf(file: FileEntry, collectors: readonly CollectorDefinition[]): Statistics {
-  return decodeStatistics(
-    collectors.map((collector) => [collector, file.statistics[collector.name] ?? EMPTY_BYTES]),
-  );
 }
 
 /** Returns the files that may have rows of an interval which count at a time, and lie above `floor`. */

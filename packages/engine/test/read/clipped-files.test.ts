@@ -98,7 +98,7 @@ it('every row is found once, in order, the newest of its key, both ways', () => 
       } as unknown as LookupTarget;
       const report = { filesRead: 0, filesSkipped: 0, blocksRead: 0, blocksSkipped: 0 };
       const interval = { start: new Uint8Array(0), end: undefined };
-      const range = { target, interval, reverse, rowsWanted: 1000, report, mayMatch: undefined };
+      const range = { target, interval, reverse, rowsWanted: 1000, report, pruning: undefined };
       const scan = new ShardScan(range, undefined);
       const gathered = { rows: new GatheredRows() };
       while (scan.fill(gathered.rows, 1000, 1e9) === ROW);

@@ -6,6 +6,8 @@ import type { MayMatch } from '../collector/collector.ts';
 export interface SstCursorOptions {
   /** Blocks whose statistics it refuses are passed over as if they were empty: the caller knows what that hides. */
   readonly mayMatch?: MayMatch | undefined;
+  /** Is told the ordinal of every block that a move passes over, by `mayMatch` or by `asOf`. */
+  readonly onSkip?: ((ordinal: number) => void) | undefined;
   /**
    * Moves that miss the cache read about this many bytes of consecutive blocks at once and leave the cache as it
    * is: for scans and merges of whole files. Default 0: through the cache, one block per read, or as `readAheadBytesMax` of

@@ -66,6 +66,7 @@ export class SstCursor implements BlockCursor {
   readonly #statistics: FileStatistics;
   readonly #hasOperands: boolean;
   readonly #mayMatch: MayMatch | undefined;
+  readonly #onSkip: SstCursorOptions['onSkip'];
   readonly #ahead: ReadAhead;
   #aheadWithin: KeyInterval | undefined;
   readonly #memory: WorkMemory | undefined;
@@ -115,6 +116,7 @@ export class SstCursor implements BlockCursor {
     this.#hasOperands = hasOperands;
     const { mayMatch, readAheadBytes = 0, lower, upper, asOf = Number.POSITIVE_INFINITY } = options;
     this.#mayMatch = mayMatch;
+    this.#onSkip = options.onSkip;
     this.#ahead = new ReadAhead(index, blocks, readAheadBytes, options.memory);
     this.#memory = options.memory;
     this.#lower = lower;
@@ -350,6 +352,7 @@ export class SstCursor implements BlockCursor {
       } else {
         this.blocksSkipped += 1;
         skipped += 1;
+        this.#onSkip?.(ordinal);
       }
       ordinal += backward ? -1 : 1;
       wish = backward ? LAST : FIRST;

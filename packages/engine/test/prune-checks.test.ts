@@ -1,0 +1,166 @@
+/** Pruned scans beneath recent writes: rows are checked against what was skipped, many at once, and only there. */
+import { systemClock } from '@clortho/base';
+import { virtualClock } from '@clortho/testkit';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { type MinMax, type OpenOptions, open, type Prune, type ScanRow, type Store } from '../src/index.ts';
+import { text } from './support/answers.ts';
+import { type Backends, hookedObjects, newBackends } from './support/backends.ts';
+
+const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
+const common: OpenOptions = {
+  time: 'external',
+  compaction: 'manual',
+  refreshMs: 1e9,
+  families: { default: { statistics, codec: 'none', merge: 'append' } },
+};
+
+/** Values that begin with `y` are wanted, those with `n` are not. */
+const Y = 0x79;
+const prune: Prune = {
+  mayMatch: ({ first }) => first === undefined || (first as MinMax).max >= Y,
+  where: ({ value }) => value[0] === Y,
+};
+
+const keyOf = (row: number): string => `k${String(row).padStart(5, '0')}`;
+const lineOf = ({ key, value, timestamp }: ScanRow): string => `${text(key)}=${text(value)}@${timestamp}`;
+
+async function linesOf(rows: AsyncIterable<ScanRow>, where: Prune['where'] = () => true): Promise<string[]> {
+  const lines: string[] = [];
+  for await (const row of rows) if (where(row)) lines.push(lineOf(row));
+  return lines;
+}
+
+const ROWS = 20_000;
+
+/** Returns a base of wanted rows, beneath one commit that changes every tenth of them. */
+async function newScene(change: {
+  readonly type: 'put' | 'merge';
+  readonly value: string;
+}): Promise<Backends> {
+  const backends = newBackends();
+  const tuning = { threads: 0, blockBytes: 1024, headFileBytes: 0 };
+  await using store = await open('memory:', { ...common, ...backends, tuning });
+  const keys = Array.from({ length: ROWS }, (_, row) => keyOf(row));
+  await store.write(
+    keys.map((key) => ({ type: 'put', key, value: 'y'.repeat(100) })),
+    { timestamp: 1 },
+  );
+  await store.compact();
+  await store.write(
+    keys.filter((_, row) => row % 10 === 0).map((key) => ({ ...change, key })),
+    { timestamp: 2 },
+  );
+  return backends;
+}
+
+/** Returns what a cold scan of all wanted rows asks for, with `prune` or without. */
+async function costOf(backends: Backends, cacheBytes: number, isPruned: boolean) {
+  await using store = await open('memory:', { ...common, ...backends, cacheBytes });
+  const { gets, bytesGot } = backends.objects.counters;
+  const lines = await linesOf(store.scan({ prune: isPruned ? prune : undefined }), prune.where);
+  const after = backends.objects.counters;
+  return { lines, gets: after.gets - gets, bytes: after.bytesGot - bytesGot };
+}
+
+it('checks nothing against a file of which nothing was skipped', async () => {
+  const backends = await newScene({ type: 'put', value: 'y'.repeat(99) });
+  expect(await costOf(backends, 0, true)).toEqual(await costOf(backends, 0, false));
+});
+
+it('asks for the blocks of a skipped file many at once, and for those beneath it no second time', async () => {
+  const backends = await newScene({ type: 'put', value: 'n'.repeat(100) });
+  const [plain, pruned] = [await costOf(backends, 100_000, false), await costOf(backends, 100_000, true)];
+  expect(pruned.lines).toEqual(plain.lines);
+  expect(pruned.bytes).toBeLessThan(1.05 * plain.bytes);
+  expect(pruned.gets).toBeLessThan(1.5 * plain.gets);
+});
+
+it('hands out rows that were checked together in chunks of the usual size', async () => {
+  await using store = await open('memory:', { ...common, ...(await newScene({ type: 'put', value: 'n' })) });
+  for await (const chunk of store.scan({ prune }).chunks()) expect(chunk.length).toBeLessThanOrEqual(1024);
+});
+
+it('does not let a version reappear whose successor ends the block before', async () => {
+  const backends = newBackends();
+  const tuning = {
+    threads: 0,
+    blockBytes: 64,
+    baseBytes: 2 ** 30,
+    deltaRuns: 2,
+    runsMax: 4,
+    headFileBytes: 0,
+  };
+  const writer = await open('memory:', { ...common, ...backends, compaction: undefined, tuning });
+  for (let timestamp = 1; timestamp <= 40; timestamp += 1)
+    await writer.put('k', (timestamp <= 10 ? 'y' : 'n').repeat(100), { timestamp });
+  await writer.close();
+  await using store = await open('memory:', { ...common, ...backends });
+  for (const reverse of [false, true]) {
+    for (let asOf = 1; asOf <= 40; asOf += 1)
+      expect(await linesOf(store.scan({ prune, asOf, reverse }))).toHaveLength(asOf <= 10 ? 1 : 0);
+  }
+});
+
+/** Rows in a row that one commit changes alike. */
+const stretch = fc.record({
+  from: fc.nat(120),
+  length: fc.integer({ min: 1, max: 60 }),
+  step: fc.constantFrom(1, 1, 2, 7),
+  change: fc.constantFrom('y', 'y', 'y', 'n', 'n', 'n', 'del', 'merge'),
+});
+
+async function commit(store: Store, stretches: readonly Stretch[], timestamp: number): Promise<void> {
+  const operations = stretches.flatMap(({ from, length, step, change }) =>
+    Array.from({ length }, (_, at) => {
+      const key = keyOf(from + at * step);
+      if (change === 'del') return { type: 'del', key } as const;
+      return { type: change === 'merge' ? 'merge' : 'put', key, value: change.padEnd(12, '.') } as const;
+    }),
+  );
+  await store.write(operations, { timestamp });
+}
+
+type Stretch = typeof stretch extends fc.Arbitrary<infer T> ? T : never;
+
+it('equals a scan and a filter, in merged runs, without a cache, and while its files vanish', async () => {
+  const read = fc.record({
+    reverse: fc.boolean(),
+    limit: fc.option(fc.integer({ min: 1, max: 80 }), { nil: undefined }),
+    back: fc.nat(3),
+    cacheBytes: fc.constantFrom(0, 1e6),
+    vanishAt: fc.nat(40),
+  });
+  const commits = fc.array(fc.array(stretch, { minLength: 1, maxLength: 3 }), { minLength: 4, maxLength: 9 });
+  await fc.assert(
+    fc.asyncProperty(commits, fc.nat(3), read, async (all, based, { back, cacheBytes, vanishAt, ...how }) => {
+      const backends = newBackends();
+      const tuning = { threads: 0, blockBytes: 128, fileBytes: 2000, baseBytes: 2 ** 30, headFileBytes: 0 };
+      const merging = { ...common, ...backends, compaction: undefined };
+      const writer = await open('memory:', { ...merging, tuning: { ...tuning, deltaRuns: 2, runsMax: 4 } });
+      for (const [index, stretches] of all.entries()) {
+        await commit(writer, stretches, index + 1);
+        if (index + 1 === based) await writer.compact();
+      }
+      const asOf = back === 0 ? undefined : all.length - back;
+      const wanted = await linesOf(writer.scan({ asOf, reverse: how.reverse }), prune.where);
+      await writer.close();
+
+      let gets = 0;
+      const objects = hookedObjects(backends.objects, async (call) => {
+        if (call === 'get' && gets++ === vanishAt) await replaceFiles({ ...common, ...backends, tuning });
+      });
+      await using store = await open('memory:', { ...common, ...backends, objects, cacheBytes });
+      expect(await linesOf(store.scan({ ...how, asOf, prune }))).toEqual(wanted.slice(0, how.limit));
+    }),
+    { numRuns: 150 },
+  );
+});
+
+/** Merges all files into others, and deletes them. */
+async function replaceFiles(options: OpenOptions): Promise<void> {
+  const clock = virtualClock({ epochMicros: systemClock.now() + 1_000_000 });
+  await using keeper = await open('memory:', { ...options, clock });
+  await keeper.compact();
+  for (let pass = 0; pass < 2; pass += 1) await keeper.gc();
+}
