@@ -9,7 +9,7 @@
  * - `reading` and `writing` reject only for bugs of ours, and end even if the disk never answers.
  * - What waits for others has not failed: only tasks under way are late. But reads do not wait for long: then all that wait are given up.
  * - Each kind tells that it stopped once, and that it goes on once.
- * - Nothing is written to a file that another process removed or replaced.
+ * - Nothing is written to a file that another process removed, replaced or emptied.
  */
 import {
   type Clock,
@@ -186,8 +186,12 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     // A file that could only be read when it was opened may be writable by now.
     if (current?.isWritable === false && mayTry(writes)) release(current);
     const named = async (io: FileIo): Promise<T> => {
-      if ((await io.links()) > 0) return task(io);
-      throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was removed or replaced');
+      const first = new Uint8Array(1);
+      const [links] = await Promise.all([io.links(), io.read(first, 0)]);
+      if (links === 0) throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was removed or replaced');
+      // What is written behind a header that is gone would serve nobody who opens the file.
+      if (first[0] === 0) throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was emptied');
+      return task(io);
     };
     return writes.places.run(() => attempt(writes, named, refuseReadOnly, isProof));
   };

@@ -18,7 +18,7 @@
 import { abortable, ClorthoError, concatBytes, copyBytes, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
 import { type CachePages, type DiskCacheOptions, openPages } from './open-pages.ts';
 import { type CachedObject, type PageKey, type PageRange, pageKeys } from './page-key.ts';
-import { type FetchRange, fetchExactly, pageLoader } from './page-loader.ts';
+import { type FetchRange, pageLoader } from './page-loader.ts';
 import { pageWriter } from './page-writer.ts';
 
 /** Counters since the cache was opened, and what it can do at present. */
@@ -202,7 +202,7 @@ function diskCache({
         (key, index) => parts[index] === undefined && writer.find(key) === undefined,
       );
       if (missing.length > 0 && !access.canWrite())
-        return copyBytes(await abortable(fetchExactly(object.name, fetch, offset, length, signal), signal));
+        return copyBytes(await abortable(loader.pass(object.name, fetch, offset, length, signal), signal));
       const missedOf = (key: PageKey): PageRange | undefined =>
         onlyKnown ? cut(key, offset, length) : undefined;
       const flights = loader.load(missing, fetch, missedOf, signal);

@@ -41,6 +41,18 @@ export interface PageLoader {
     missedOf: (key: PageKey) => Missed | undefined,
     signal: AbortSignal | undefined,
   ): PageFlight[];
+  /**
+   * Fetches exactly a range, and keeps nothing.
+   *
+   * @throws {ClorthoError} `CLORTHO_CORRUPT` if `fetch` returns more or fewer bytes; whatever it throws.
+   */
+  pass(
+    name: string,
+    fetch: FetchRange,
+    offset: number,
+    length: number,
+    signal: AbortSignal | undefined,
+  ): Promise<Uint8Array>;
   /** Keeps no page of the object that is in flight. */
   forget(name: string): void;
 }
@@ -63,7 +75,18 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
   let fetches = 0;
   let bytesFetched = 0;
 
-  const fetchGroup = async (
+  const pass: PageLoader['pass'] = async (name, fetch, offset, length, signal) => {
+    fetches += 1;
+    const bytes = await fetch(offset, length, signal);
+    if (bytes.length !== length) {
+      const facts = `object=${name} offset=${offset} wanted=${length} got=${bytes.length}`;
+      throw new ClorthoError('CLORTHO_CORRUPT', `an object came back with another length: ${facts}`);
+    }
+    bytesFetched += length;
+    return bytes;
+  };
+
+  const fetchGroup = (
     group: readonly PageKey[],
     fetch: FetchRange,
     signal: AbortSignal | undefined,
@@ -71,10 +94,7 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
     const first = group[0] as PageKey;
     const offset = first.page * pageBytes;
     const length = group.reduce((sum, key) => sum + key.length, 0);
-    fetches += 1;
-    const bytes = await fetchExactly(first.object.name, fetch, offset, length, signal);
-    bytesFetched += length;
-    return bytes;
+    return pass(first.object.name, fetch, offset, length, signal);
   };
 
   const begin = (
@@ -122,28 +142,11 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
         };
       });
     },
+    pass,
     forget(name) {
       for (const [id, flight] of flights) if (flight.name === name) flights.delete(id);
     },
   };
-}
-
-/**
- * Calls `fetch` and returns exactly the bytes asked for.
- *
- * @throws {ClorthoError} `CLORTHO_CORRUPT` if it returns more or fewer; whatever `fetch` throws.
- */
-export async function fetchExactly(
-  name: string,
-  fetch: FetchRange,
-  offset: number,
-  length: number,
-  signal: AbortSignal | undefined,
-): Promise<Uint8Array> {
-  const bytes = await fetch(offset, length, signal);
-  if (bytes.length === length) return bytes;
-  const facts = `object=${name} offset=${offset} wanted=${length} got=${bytes.length}`;
-  throw new ClorthoError('CLORTHO_CORRUPT', `an object came back with another length: ${facts}`);
 }
 
 function gapsIn(

@@ -7,7 +7,17 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { type DiskCacheEvent, openDiskCache } from '../../src/index.ts';
-import { budgetOf, bytesOf, expectBytes, fetchOf, gateAt, objectOf, opened, PAGE } from './fixture.ts';
+import {
+  budgetOf,
+  bytesOf,
+  expectBytes,
+  fetchOf,
+  gateAt,
+  ManualClock,
+  objectOf,
+  opened,
+  PAGE,
+} from './fixture.ts';
 import { MemoryFiles } from './memory-files.ts';
 
 const object = objectOf('sst/one.sst', 4 * PAGE);
@@ -94,6 +104,27 @@ describe('other settings', () => {
 });
 
 describe('on a real file system', () => {
+  it('a file that is emptied is told of once, and made anew', async () => {
+    const directory = await mkdtemp(join(tmpdir(), 'clortho-disk-cache-'));
+    const kinds: string[] = [];
+    const clock = new ManualClock();
+    const options = { directory, bytesMax: budgetOf(16), pageBytes: PAGE, clock };
+    await using cache = await openDiskCache({ ...options, onEvent: ({ kind }) => kinds.push(kind) });
+    await cache.put(object, 0, all);
+    await writeFile(join(directory, 'pages.clortho-cache'), '');
+    for (let round = 0; round < 3; round += 1) {
+      expectBytes(await cache.read(object, 0, 10, fetchOf(object).fetch), bytesOf(object, 0, 10));
+      await cache.settled();
+    }
+    expect(kinds).toEqual(['reads-stopped', 'writes-stopped']);
+    expect(cache.stats()).toMatchObject({ fetches: 3, bytesFetched: PAGE + 20 });
+    clock.ms += 60_000;
+    await cache.put(object, 0, all);
+    await using next = await openDiskCache(options);
+    expectBytes(await next.get(object, 10, 100), bytesOf(object, 10, 100));
+    await rm(directory, { recursive: true });
+  });
+
   it('garbage is replaced, what others put into the directory stays, and litter goes', async () => {
     const directory = await mkdtemp(join(tmpdir(), 'clortho-disk-cache-'));
     await writeFile(join(directory, 'pages.clortho-cache'), 'not a cache');
