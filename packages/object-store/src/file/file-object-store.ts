@@ -12,13 +12,13 @@ import { dirname, resolve } from 'node:path';
 import {
   type Clock,
   ClorthoError,
-  limiter,
   type Random,
   systemClock,
   systemRandom,
   throwIfAborted,
 } from '@clortho/base';
 import { absentError, presentError, rangeEnd, storeOver, zeroCounters } from '../backend/object-backend.ts';
+import { places } from '../backend/places.ts';
 import type { ObjectEntry, ObjectStore } from '../object-store.ts';
 import { blobPath } from './blob-path.ts';
 import { blobTree } from './blob-tree.ts';
@@ -58,17 +58,21 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
   const tree = blobTree(root, options.create === true, sync, clock);
   const openFiles = new OpenFiles(clock, (key) => blobPath(root, key));
   const files = new NewFiles(options.random ?? systemRandom);
-  const places = limiter(options.concurrency ?? 32);
+  const inPlace = places(options.concurrency ?? 32);
 
   /** Runs `task` in a place, and turns what it throws into a Clortho error. */
   const run = <T>(path: string, signal: AbortSignal | undefined, task: () => Promise<T>): Promise<T> =>
-    places.run(async () => {
-      try {
-        return await task();
-      } catch (error) {
-        throw fileError(error, root, path);
-      }
-    }, signal);
+    inPlace(
+      'other',
+      async () => {
+        try {
+          return await task();
+        } catch (error) {
+          throw fileError(error, root, path);
+        }
+      },
+      signal,
+    );
 
   const store = async (
     path: string,
@@ -129,7 +133,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
         return openFiles.read(key, { offset, endOf, isPart: length !== Infinity });
       };
       try {
-        const bytes = await places.run(read, signal);
+        const bytes = await inPlace('get', read, signal);
         counters.bytesGot += bytes.length;
         return bytes;
       } catch (error) {

@@ -5,7 +5,7 @@
  *                        hedge |───────| answer
  *              └─ quantile ────┘
  *
- * The delay is a quantile of the latest durations, so about `1 - quantile` of all requests are sent twice. When
+ * The delay is a quantile of the latest durations of requests of about that size, so about `1 - quantile` of all requests are sent twice. When
  * everything gets slow at once a second request would only add to it: a budget keeps hedges to a tenth of the requests.
  *
  * Source: J. Dean and L. A. Barroso, "The Tail at Scale", CACM 56 (2013).
@@ -27,18 +27,28 @@ export interface HedgeOptions {
 
 /** Sends requests, some of them twice. */
 export interface Hedge {
-  /** Returns what the first successful call of `send` returns; it is called once, or twice. */
-  run<T>(signal: AbortSignal | undefined, send: HedgedSend<T>): Promise<T>;
+  /** Returns what the first successful call of `send` returns; it is called once, or twice. It asks for so many `bytes`: `Infinity` if that is not known. */
+  run<T>(signal: AbortSignal | undefined, send: HedgedSend<T>, bytes?: number): Promise<T>;
 }
 
-/** Sends one request; calls `onRepeat` if it failed and is about to be repeated, which makes a hedge pointless. */
-export type HedgedSend<T> = (signal: AbortSignal, onRepeat: () => void) => Promise<T>;
+/** Sends one request; `first` is absent for the second. */
+export type HedgedSend<T> = (signal: AbortSignal, first: FirstRequest | undefined) => Promise<T>;
+
+/** Hears what becomes of the first request. */
+export interface FirstRequest {
+  /** It waits no more in this process: from now on it takes its time. */
+  onSend(): void;
+  /** It failed and is about to be repeated, which makes a hedge pointless. */
+  onRepeat(): void;
+}
 
 const QUANTILE = 0.95;
 const DELAY_MS_MIN = 10;
 /** Durations remembered; the quantile of fewer than the least is a guess. */
 const DURATIONS_MAX = 256;
 const DURATIONS_MIN = 16;
+/** Requests up to this size take about as long as each other; larger ones are compared within a factor of four. */
+const SMALL_BYTES = 128 * 1024;
 /** What a request adds to the budget, of which a hedge takes 1. */
 const BUDGET_PER_REQUEST = 0.1;
 const BUDGET_MAX = 10;
@@ -49,36 +59,43 @@ export function hedge(
   clock: Clock,
   counters: ObjectCounters,
 ): Hedge {
-  const durations: number[] = [];
-  let next = 0;
+  const bySize = new Map<number, Durations>();
   let budget = 0;
 
-  const remember = (durationMs: number): void => {
-    durations[next] = durationMs;
-    next = (next + 1) % DURATIONS_MAX;
-  };
-  const delayMs = (): number | undefined => {
-    if (durations.length < DURATIONS_MIN) return undefined;
-    const sorted = durations.toSorted((left, right) => left - right);
-    return Math.max(delayMsMin, sorted[Math.floor(quantile * (sorted.length - 1))] as number);
-  };
   /** `both` aborts with the signal of the caller, and once the request is `answered`. */
-  const race = async <T>(send: HedgedSend<T>, answered: AbortController, both: AbortSignal): Promise<T> => {
-    budget = Math.min(BUDGET_MAX, budget + BUDGET_PER_REQUEST);
-    const startedMs = clock.monotonic();
+  const race = async <T>(
+    send: HedgedSend<T>,
+    durations: Durations,
+    answered: AbortController,
+    both: AbortSignal,
+  ): Promise<T> => {
+    let sentMs: number | undefined;
     let mayHedge = true;
-    const first = send(both, () => {
-      mayHedge = false;
+    let tellSent = (): void => undefined;
+    const sent = new Promise<void>((resolve) => {
+      tellSent = resolve;
     });
-    const wait = delayMs();
+    const first = send(both, {
+      onSend() {
+        if (sentMs !== undefined) return;
+        sentMs = clock.monotonic();
+        budget = Math.min(BUDGET_MAX, budget + BUDGET_PER_REQUEST);
+        tellSent();
+      },
+      onRepeat() {
+        mayHedge = false;
+      },
+    });
     try {
-      if (wait === undefined) return await first;
-      const second = clock.sleep(wait, both).then(() => {
+      await Promise.race([sent, first]);
+      const usualMs = durations.quantile(quantile);
+      if (usualMs === undefined) return await first;
+      const second = clock.sleep(Math.max(delayMsMin, usualMs), both).then(() => {
         if (!mayHedge || budget < 1) return first;
         mayHedge = false;
         budget -= 1;
         counters.hedges = (counters.hedges ?? 0) + 1;
-        return send(both, () => undefined).then((value) => {
+        return send(both, undefined).then((value) => {
           if (!both.aborted) counters.hedgesWon = (counters.hedgesWon ?? 0) + 1;
           return value;
         });
@@ -93,13 +110,32 @@ export function hedge(
       throw error;
     } finally {
       answered.abort();
-      remember(clock.monotonic() - startedMs);
+      if (sentMs !== undefined) durations.add(clock.monotonic() - sentMs);
     }
   };
   return {
-    run(signal, send) {
+    run(signal, send, bytes = 0) {
+      const size = Math.ceil(Math.log2(Math.max(1, bytes / SMALL_BYTES)) / 2);
+      const durations = bySize.get(size) ?? new Durations();
+      bySize.set(size, durations);
       const answered = new AbortController();
-      return withEither(answered.signal, signal, (both) => race(send, answered, both));
+      return withEither(answered.signal, signal, (both) => race(send, durations, answered, both));
     },
   };
+}
+
+/** The durations of the latest requests of one size. */
+class Durations {
+  readonly #ms: number[] = [];
+  #next = 0;
+
+  add(ms: number): void {
+    this.#ms[this.#next] = ms;
+    this.#next = (this.#next + 1) % DURATIONS_MAX;
+  }
+
+  quantile(share: number): number | undefined {
+    if (this.#ms.length < DURATIONS_MIN) return undefined;
+    return this.#ms.toSorted((left, right) => left - right)[Math.floor(share * (this.#ms.length - 1))];
+  }
 }

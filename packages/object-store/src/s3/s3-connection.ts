@@ -8,13 +8,13 @@
  * - The SDK itself never repeats a request (`maxAttempts: 1`): whoever repeats must know that an earlier attempt
  *   may have landed.
  * - A waiting repetition holds no place and no socket, and does not outlast `close`.
+ * - The time in which a request waits for a place takes nothing from its budget for repetitions.
  */
 import type * as Sdk from '@aws-sdk/client-s3';
 import {
   abortedError,
   type Clock,
   isError,
-  limiter,
   type RetryVerdict,
   renewable,
   retry,
@@ -24,6 +24,7 @@ import {
   throwIfAborted,
   withEither,
 } from '@clortho/base';
+import { type Lane, places } from '../backend/places.ts';
 import { type CleanUps, cleanUps } from './clean-ups.ts';
 import { type S3Place, s3Error } from './s3-error.ts';
 import { isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
@@ -49,7 +50,11 @@ export interface S3Connection {
    *
    * @throws {ClorthoError} what {@link s3Error} makes of the last failure; `CLORTHO_ABORTED`.
    */
-  request<T>(signal: AbortSignal | undefined, attempt: (attempt: S3Attempt) => Promise<T>): Promise<T>;
+  request<T>(
+    signal: AbortSignal | undefined,
+    attempt: (attempt: S3Attempt) => Promise<T>,
+    lane?: Lane,
+  ): Promise<T>;
   /** Begins requests that nobody waits for but `close`. */
   readonly cleanUp: CleanUps['begin'];
   /** Ends what was to be cleaned up, and closes the sockets; requests under way fail. */
@@ -72,7 +77,7 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
   const clock = options.clock ?? systemClock;
   const random = options.random ?? systemRandom;
   const policy = options.retry ?? S3_RETRY_DEFAULT;
-  const places = limiter(options.concurrency ?? 64);
+  const inPlace = places(options.concurrency ?? 64);
   const endpoint = options.endpoint ?? `AWS ${options.region ?? ''}`.trim();
   const place: S3Place = { name: `s3://${options.bucket}`, bucket: options.bucket, endpoint };
   /** How far the clock of this machine is off, as the last client has learned: the next one signs with it from the start. */
@@ -90,7 +95,11 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
   return {
     place,
     cleanUp: cleaning.begin,
-    async request<T>(signal: AbortSignal | undefined, attempt: (attempt: S3Attempt) => Promise<T>) {
+    async request<T>(
+      signal: AbortSignal | undefined,
+      attempt: (attempt: S3Attempt) => Promise<T>,
+      lane: Lane = 'other',
+    ) {
       const requestOptions = sendOptions(signal);
       let unreachable = 0;
       const repeats = (error: unknown): RetryVerdict => {
@@ -105,8 +114,18 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
             systemClockOffset = loaded.client.config.systemClockOffset;
           }
         });
+      let queuedMs = 0;
+      const sendInPlace = (): Promise<T> => {
+        const sinceMs = clock.monotonic();
+        const whenPlaced = (): Promise<T> => {
+          queuedMs += clock.monotonic() - sinceMs;
+          return send();
+        };
+        return inPlace(lane, whenPlaced, signal);
+      };
+      const unqueued: Clock = { ...waits, monotonic: () => clock.monotonic() - queuedMs };
       try {
-        return await retry(policy, { clock: waits, random, signal }, repeats, () => places.run(send, signal));
+        return await retry(policy, { clock: unqueued, random, signal }, repeats, sendInPlace);
       } catch (error) {
         throwIfAborted(signal);
         if (isError(error) && error.name === 'AbortError') throw abortedError(signal);

@@ -5,8 +5,8 @@ import { ClorthoError } from '@clortho/base';
 import { absentError, rangeEnd } from '../backend/object-backend.ts';
 import { isKey } from '../key.ts';
 import type { ObjectCounters, ObjectEntry } from '../object-store.ts';
-import type { Hedge } from './hedge.ts';
-import type { S3Connection } from './s3-connection.ts';
+import type { FirstRequest, Hedge, HedgedSend } from './hedge.ts';
+import type { S3Attempt, S3Connection } from './s3-connection.ts';
 import { ChecksumMismatchError, codeOf, DamagedAnswerError, statusOf } from './s3-failure.ts';
 
 /** An object's size and user metadata. */
@@ -64,27 +64,34 @@ export function s3Reads(
   const get: S3Reads['get'] = async (key, offset, length, signal) => {
     const whole = offset === 0 && length === Infinity;
     const Range = whole ? {} : { Range: `bytes=${offset}-${length === Infinity ? '' : offset + length - 1}` };
-    const fetch = (stop: AbortSignal | undefined, onRepeat?: () => void): Promise<Uint8Array | undefined> =>
-      connection.request(stop, async ({ client, sdk, options }) => {
-        counters.gets += 1;
+    const attempt = async (
+      { client, sdk, options }: S3Attempt,
+      first?: FirstRequest,
+    ): Promise<Uint8Array | undefined> => {
+      counters.gets += 1;
+      first?.onSend();
+      try {
+        const answer = await client.send(new sdk.GetObjectCommand({ Bucket, Key: key, ...Range }), options);
         try {
-          const answer = await client.send(new sdk.GetObjectCommand({ Bucket, Key: key, ...Range }), options);
-          try {
-            if (!whole) checkRange(answer, key, offset, length);
-            return await readBody(answer, key);
-          } catch (error) {
-            // A body that nobody reads keeps its connection from all other requests.
-            (answer.Body as Readable | undefined)?.destroy();
-            throw error;
-          }
+          if (!whole) checkRange(answer, key, offset, length);
+          return await readBody(answer, key);
         } catch (error) {
-          if (codeOf(error) === 'NoSuchKey') throw absentError(name, key, error);
-          if (statusOf(error) === 416) return undefined;
-          onRepeat?.();
+          // A body that nobody reads keeps its connection from all other requests.
+          (answer.Body as Readable | undefined)?.destroy();
           throw error;
         }
-      });
-    const hedged = (): Promise<Uint8Array | undefined> => hedge?.run(signal, fetch) ?? fetch(signal);
+      } catch (error) {
+        if (codeOf(error) === 'NoSuchKey') throw absentError(name, key, error);
+        if (statusOf(error) === 416) return undefined;
+        first?.onRepeat();
+        throw error;
+      }
+    };
+    // A second request does not wait behind the GETs that came after the first.
+    const send: HedgedSend<Uint8Array | undefined> = (stop, first) =>
+      connection.request(stop, (tools) => attempt(tools, first), first === undefined ? 'other' : 'get');
+    const hedged = (): Promise<Uint8Array | undefined> =>
+      hedge?.run(signal, send, length) ?? connection.request(signal, attempt, 'get');
     const found = length === 0 ? undefined : await hedged();
     if (found !== undefined) {
       counters.bytesGot += found.length;

@@ -1,8 +1,8 @@
-import { systemClock } from '@clortho/base';
+import { type Clock, systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { expect, test, vi } from 'vitest';
 import type { ObjectCounters } from '../../src/index.ts';
-import { type HedgeOptions, hedge } from '../../src/s3/hedge.ts';
+import { type HedgedSend, type HedgeOptions, hedge } from '../../src/s3/hedge.ts';
 import { bytesOf, failure } from '../fixture.ts';
 import { testBucket } from './bucket.ts';
 
@@ -16,13 +16,22 @@ const zero = (): ObjectCounters => ({
   bytesGot: 0,
 });
 
+/** A request that takes so long once it is sent. */
+function taking(clock: Clock, ms: number, queuedMs = 0): HedgedSend<void> {
+  return async (signal, first) => {
+    if (queuedMs > 0) await clock.sleep(queuedMs, signal);
+    first?.onSend();
+    await clock.sleep(ms, signal);
+  };
+}
+
 /** A hedge that has seen `warm` requests of 10 to 29 ms each. */
 async function warmHedge(warm: number, options: HedgeOptions = {}) {
   const clock = virtualClock();
   const counters = zero();
   const hedged = hedge(options, clock, counters);
   for (let index = 0; index < warm; index += 1) {
-    const run = hedged.run(undefined, (signal) => clock.sleep(10 + (index % 20), signal));
+    const run = hedged.run(undefined, taking(clock, 10 + (index % 20)));
     await clock.advance(40);
     await run;
   }
@@ -34,8 +43,9 @@ async function warmHedge(warm: number, options: HedgeOptions = {}) {
 /** A request that the test answers. */
 function held() {
   const calls: { signal: AbortSignal; answer: (value: string) => void; fail: (error: Error) => void }[] = [];
-  const send = (signal: AbortSignal): Promise<string> =>
+  const send: HedgedSend<string> = (signal, first) =>
     new Promise((resolve, reject) => {
+      first?.onSend();
       calls.push({ signal, answer: resolve, fail: reject });
       signal.addEventListener('abort', () => reject(new Error('aborted')));
     });
@@ -105,8 +115,9 @@ test('a failure is reported at once; once there is a second request, only if tha
 
 test('a request that is repeated anyway is not hedged', async () => {
   const { clock, counters, hedged } = await warmHedge(100);
-  const run = hedged.run(undefined, async (_signal, onRepeat) => {
-    onRepeat();
+  const run = hedged.run(undefined, async (_signal, first) => {
+    first?.onSend();
+    first?.onRepeat();
     await clock.sleep(1000);
   });
   await clock.advance(1000);
@@ -116,13 +127,40 @@ test('a request that is repeated anyway is not hedged', async () => {
 
 test('when everything is slow, hedges stay a tenth of the requests', async () => {
   const { clock, counters, hedged } = await warmHedge(100);
-  const runs = Array.from({ length: 400 }, () =>
-    hedged.run(undefined, (signal) => clock.sleep(5000, signal)),
-  );
+  const runs = Array.from({ length: 400 }, () => hedged.run(undefined, taking(clock, 5000)));
   await clock.advance(5100);
   await Promise.all(runs);
   expect(counters.hedges).toBeGreaterThan(0);
   expect(counters.hedges).toBeLessThanOrEqual(50);
+});
+
+test('the time in a queue is no reason for a hedge, now or later, nor against one', async () => {
+  const { clock, counters, hedged } = await warmHedge(100);
+  const burst = Array.from({ length: 300 }, () => hedged.run(undefined, taking(clock, 20, 5000)));
+  await clock.advance(5020);
+  await Promise.all(burst);
+  expect(counters.hedges).toBe(0);
+  const slow = hedged.run(undefined, taking(clock, 100));
+  await clock.advance(200);
+  await slow;
+  expect(counters.hedges).toBe(1);
+});
+
+test('a request that fails before it is sent is not waited for', async () => {
+  const { clock, hedged } = await warmHedge(100);
+  await expect(hedged.run(undefined, () => Promise.reject(new Error('closed')))).rejects.toThrow('closed');
+  expect(clock.pending).toBe(0);
+});
+
+test('a large request is compared with large ones', async () => {
+  const { clock, counters, hedged } = await warmHedge(100);
+  for (const ms of [...Array.from({ length: 30 }, (_, at) => 110 - at), 500]) {
+    expect(counters.hedges).toBe(0);
+    const run = hedged.run(undefined, taking(clock, ms), 4_000_000);
+    await clock.advance(1000);
+    await run;
+  }
+  expect(counters.hedges).toBe(1);
 });
 
 test('an abort ends both requests', async () => {
@@ -139,7 +177,7 @@ test('an abort ends both requests', async () => {
 test('a GET that hangs is answered by its hedge, and given up on the wire', async () => {
   const { server, store } = await testBucket({ clock: systemClock, hedge: { delayMsMin: 100 } });
   await store.put('k', bytesOf('some text'));
-  for (let warm = 0; warm < 20; warm += 1) await store.get('k', { offset: 1, length: 3 });
+  for (let warm = 0; warm < 20; warm += 1) await store.get('k');
   const before = { ...store.counters };
   let hangs = 1;
   server.faults.onRequest = ({ operation }) =>

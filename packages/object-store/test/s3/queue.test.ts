@@ -1,0 +1,43 @@
+/** More requests than places: who waits for whom, and what waiting costs. */
+import { expect, test } from 'vitest';
+import { bytesOf } from '../fixture.ts';
+import { failFirst, testBucket } from './bucket.ts';
+
+const MANY = 40;
+
+test.each(['GetObject', 'PutObject'])(
+  'a request of the other kind does not wait behind many %s',
+  async (many) => {
+    const { server, store } = await testBucket({ concurrency: 2 });
+    await store.put('k', bytesOf('v'));
+    const order: string[] = [];
+    server.faults.onRequest = ({ operation }) => {
+      order.push(operation);
+      return undefined;
+    };
+    const call = (isGet: boolean): Promise<unknown> =>
+      isGet ? store.get('k') : store.put('k', bytesOf('v'));
+    await Promise.all([
+      ...Array.from({ length: MANY }, () => call(many === 'GetObject')),
+      call(many !== 'GetObject'),
+    ]);
+    expect(order.findIndex((operation) => operation !== many)).toBeLessThan(MANY / 4);
+  },
+);
+
+test('a request that has waited long for a place is repeated like any other', async () => {
+  const retry = { attemptsMax: 10, delayMs: 1, delayMsMax: 1, elapsedMsMax: 1000 };
+  const { server, store, clock } = await testBucket({ concurrency: 1, retry });
+  await store.put('k', bytesOf('v'));
+  const failure = { kind: 'error', status: 500, code: 'InternalError' } as const;
+  failFirst(server, 'GetObject', [undefined, failure, undefined, failure]);
+  const { onRequest } = server.faults;
+  // Those that succeed take their time.
+  server.faults.onRequest = async (subject) => {
+    const fault = await onRequest?.(subject);
+    if (fault === undefined) await clock.sleep(900);
+    return fault;
+  };
+  const all = await Promise.all([store.get('k'), store.get('k'), store.get('k')]);
+  expect(all).toEqual([bytesOf('v'), bytesOf('v'), bytesOf('v')]);
+});
