@@ -109,7 +109,7 @@ export interface ScanRow {
 
 /** Skips files and blocks by their statistics. */
 export interface Prune {
-  /** Tells whether a file or block with these statistics may hold rows of interest. */
+  /** Tells whether a file or block with these statistics may hold rows of interest: only `false` skips it. */
   readonly mayMatch: MayMatch;
   /** Decides for each row; called with every row that was read, which it must not write to. */
   readonly where: (row: ScanRow) => boolean;
@@ -117,7 +117,7 @@ export interface Prune {
   readonly onEnd?: ((report: PruneReport) => void) | undefined;
 }
 
-/** What a pruned scan read and skipped. */
+/** What a pruned scan read and skipped. Blocks that were fetched to check rows against what was skipped do not count as read. */
 export interface PruneReport {
   filesRead: number;
   filesSkipped: number;

@@ -81,6 +81,17 @@ it('hands out rows that were checked together in chunks of the usual size', asyn
   for await (const chunk of store.scan({ prune }).chunks()) expect(chunk.length).toBeLessThanOrEqual(1024);
 });
 
+it('reads no further than its limit needs, however many rows it checks together by then', async () => {
+  const backends = await newScene({ type: 'put', value: 'n' });
+  for (const limit of [3000, 6000, 9000]) {
+    await using store = await open('memory:', { ...common, ...backends, cacheBytes: 0 });
+    let asked = 0;
+    const where = (): boolean => ++asked > 0;
+    expect(await linesOf(store.scan({ prune: { ...prune, where }, limit }))).toHaveLength(limit);
+    expect(asked).toBeLessThan(limit / 0.9 + 1024);
+  }
+});
+
 it('does not let a version reappear whose successor ends the block before', async () => {
   const backends = newBackends();
   const tuning = {

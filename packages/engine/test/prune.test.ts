@@ -10,7 +10,7 @@ import {
   type ScanRow,
   type Statistics,
 } from '../src/index.ts';
-import { text } from './support/answers.ts';
+import { codeOf, text } from './support/answers.ts';
 
 const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
 const options: OpenOptions = {
@@ -222,4 +222,13 @@ it('a statistic that cannot be decoded skips nothing', async () => {
   await store.put('k', 'v', { timestamp: 1 });
   expect(await collect(store.scan({ prune: between(0, 255) }))).toEqual(['k=v@1']);
   await store.close();
+});
+
+it('an answer that is no answer skips nothing, and a promise is refused', async () => {
+  await using store = await open('memory:', options);
+  await store.put('k', 'v', { timestamp: 1 });
+  const silent = { mayMatch: () => undefined as never, where: () => true };
+  expect(await collect(store.scan({ prune: silent }))).toEqual(['k=v@1']);
+  const late = { mayMatch: () => true, where: () => Promise.resolve(false) as never };
+  expect(await codeOf(() => store.scan({ prune: late }))).toBe('CLORTHO_INVALID');
 });

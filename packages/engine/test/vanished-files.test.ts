@@ -257,6 +257,19 @@ describe('a scan whose files vanish', () => {
     await Promise.all([writer.close(), reader.close()]);
   });
 
+  it.each([false, true])('does not begin anew once it has returned a row: pruned=%s', async (isPruned) => {
+    const { clock, backends, writer } = await newWriter();
+    const reader = await open('memory:', { ...options, ...backends, clock });
+    const scan = reader.scan({ prune: isPruned ? { mayMatch: () => true, where: () => true } : undefined });
+    await scan.next();
+    const { timestamp } = await writer.put(keyOf(KEYS - 1), 'new');
+    await writer.truncateHistory(timestamp);
+    await writer.compact();
+    await collect(writer, clock);
+    expect(await codeOf(() => scan)).toBe('CLORTHO_HISTORY_TRUNCATED');
+    await Promise.all([writer.close(), reader.close()]);
+  });
+
   it('needs no history of shards that nobody wrote to', async () => {
     const { clock, backends, writer } = await newWriter();
     // Two runs: merging them changes files, and no row.

@@ -14,6 +14,7 @@
  */
 import {
   type Clock,
+  ClorthoError,
   compareBytes,
   type Hash64,
   hashBytes,
@@ -104,7 +105,7 @@ export class MatchingRows {
       }
       const row = chunk.row(index);
       const isFolded = folded.has(index);
-      if (!isFolded && !this.#prune.where(row)) continue;
+      if (!isFolded && !this.#takes(row)) continue;
       if (isFolded) doubts.push(new Doubt(candidates.length, undefined));
       else if (near.some((skipped) => mayHide(skipped, row))) doubts.push(new Doubt(candidates.length, near));
       candidates.push(row);
@@ -136,6 +137,16 @@ export class MatchingRows {
     this.#batchBytes = 0;
   }
 
+  #takes(row: ScanRow): boolean {
+    const answer: unknown = this.#prune.where(row);
+    if (answer instanceof Promise)
+      throw new ClorthoError(
+        'CLORTHO_INVALID',
+        'the predicate answers at once, not by a promise: prune.where',
+      );
+    return Boolean(answer);
+  }
+
   #dropCandidates(): void {
     this.#candidates = [];
     this.#doubts = [];
@@ -160,7 +171,7 @@ export class MatchingRows {
     );
     for (const [at, { place, skipped }] of doubts.entries()) {
       const value = found[at];
-      if (typeof value === 'object') rows[place] = this.#prune.where(value) ? value : undefined;
+      if (typeof value === 'object') rows[place] = this.#takes(value) ? value : undefined;
       else if (skipped === undefined || (value ?? 0) > rowOf(at).timestamp) rows[place] = undefined;
     }
     if (lookups.haveLoaded)

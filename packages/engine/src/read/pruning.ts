@@ -36,7 +36,8 @@ export class Pruning {
 
   /** Nothing was skipped yet. */
   constructor(mayMatch: MayMatch, collectors: readonly CollectorDefinition[], reverse: boolean) {
-    this.#mayMatch = mayMatch;
+    // `statistics.absent?.mayContain(key)` is `undefined`, and says nothing.
+    this.#mayMatch = (statistics) => (mayMatch(statistics) as unknown) !== false;
     this.#collectors = collectors;
     this.#reverse = reverse;
   }

@@ -51,6 +51,11 @@ export class EarlyStretches {
     return this.#asked.length;
   }
 
+  /** Returns what they take together. */
+  bytesBy(bytesWithin: (first: number, end: number) => number): number {
+    return this.#asked.reduce((sum, { first, end }) => sum + bytesWithin(first, end), 0);
+  }
+
   /** Asks for the blocks `[first, end)`, of which the cursor comes to `wanted` first. */
   ask(wanted: number, first: number, end: number, signal: AbortSignal | undefined): void {
     const early = new EarlyStretch(first, end, this.#blocks.readStretch(wanted, first, end, signal));

@@ -11,6 +11,8 @@
  * Once stretches are as large as they get, up to three more are asked for early, so that requests overlap: one more whenever the cursor has to wait, and
  * together no more than a quarter of what it has come through.
  *
+ * Where it has passed blocks that it does not want, stretches stay small. Then many are asked for early, together as much as it has come through.
+ *
  * Invariants:
  * - Reads begin when the cursor is called, never when another read ends: one that is left asks for nothing more.
  * - A block of a growing stretch enters the cache when the cursor comes to it, decoded once.
@@ -28,6 +30,9 @@ import type { Reading, Stretch } from './joined-reads.ts';
 const EARLY_MAX = 3;
 /** For each of them a cursor has come through so many: it may be left at any moment. */
 const PASSED_PER_EARLY = 4;
+/** Behind a gap so many are asked for early at most, and so many blocks passed over in search of them, with one load. */
+const SCATTERED_MAX = 16;
+const GAP_BLOCKS_MAX = 1024;
 
 /** Tells whether a block is worth reading. */
 type IsWanted = (ordinal: number) => boolean;
@@ -62,6 +67,8 @@ export class ReadAhead {
   #direction: 1 | -1 = 1;
   #isWanted: IsWanted | undefined;
   #beyond = 0;
+  /** Whether the cursor came to the last load over blocks that it does not want. */
+  #isPastGap = false;
   /** What the cursor has come through since stretches began to grow. */
   #passedBytes = 0;
 
@@ -106,6 +113,8 @@ export class ReadAhead {
     if (direction !== this.#direction) this.#early?.clear();
     this.#direction = direction;
     this.#isWanted = isWanted;
+    const before = ordinal - direction;
+    this.#isPastGap = from !== undefined && from !== before && !isWanted(before);
     const early = this.#early?.take(ordinal);
     const goesOn = early !== undefined || (from !== undefined && this.#holds(from));
     this.#passedBytes = goesOn
@@ -198,10 +207,12 @@ export class ReadAhead {
     hasToWait: boolean,
     signal: AbortSignal | undefined,
   ): void {
-    if (windowBytes === 0 || windowBytes < this.#windowBytesMax) return;
-    const earned = Math.floor(this.#passedBytes / (PASSED_PER_EARLY * windowBytes));
-    this.#earlyWanted = Math.min(this.#earlyWanted + (hasToWait ? 1 : 0), earned, EARLY_MAX);
-    this.#askEarly(first, end, this.#earlyWanted, windowBytes, signal);
+    if (this.#isPastGap) this.#askEarly(first, end, SCATTERED_MAX, windowBytes, signal);
+    else if (windowBytes > 0 && windowBytes >= this.#windowBytesMax) {
+      const earned = Math.floor(this.#passedBytes / (PASSED_PER_EARLY * windowBytes));
+      this.#earlyWanted = Math.min(this.#earlyWanted + (hasToWait ? 1 : 0), earned, EARLY_MAX);
+      this.#askEarly(first, end, this.#earlyWanted, windowBytes, signal);
+    }
   }
 
   /** Asks for stretches behind the blocks `[first, end)` until there are `count`, while nobody has them and there is room. */
@@ -214,16 +225,30 @@ export class ReadAhead {
   ): void {
     const [blocks, direction, isWanted] = [this.#blocks, this.#direction, this.#isWanted];
     if (isWanted === undefined) return;
+    const early = (this.#early ??= new EarlyStretches(blocks));
+    if (early.length === 0) this.#beyond = direction === 1 ? end : first - 1;
     const bytesMax = Math.min(this.bytesMax, (1 + EARLY_MAX) * blocks.readAheadBytesMax);
-    this.#early ??= new EarlyStretches(blocks);
-    if (this.#early.length === 0) this.#beyond = direction === 1 ? end : first - 1;
+    let room = bytesMax - this.#bytesWithin(first, end);
+    if (this.#isPastGap) room = Math.min(room, this.#passedBytes);
+    room -= early.bytesBy((from, to) => this.#bytesWithin(from, to));
+    let passable = this.#isPastGap ? GAP_BLOCKS_MAX : 0;
     try {
-      while (this.#early.length < count && blocks.mayReadEarly && isWanted(this.#beyond)) {
+      while (
+        early.length < count &&
+        blocks.mayReadEarly &&
+        this.#beyond >= 0 &&
+        this.#beyond < this.#index.blocks
+      ) {
         const next = this.#beyond;
-        if (blocks.isResident(next) || blocks.sharedStretch(next) !== undefined) return;
+        if (!isWanted(next) || blocks.isResident(next) || blocks.sharedStretch(next) !== undefined) {
+          if (passable-- === 0) return;
+          this.#beyond += direction;
+          continue;
+        }
         const [from, to] = this.#stretchFrom(next, direction, windowBytes, isWanted);
-        if (this.#bytesWithin(Math.min(first, from), Math.max(end, to)) > bytesMax) return;
-        this.#early.ask(next, from, to, signal);
+        room -= this.#bytesWithin(from, to);
+        if (room < 0) return;
+        early.ask(next, from, to, signal);
         this.#beyond = direction === 1 ? to : from - 1;
       }
     } catch {

@@ -2,18 +2,32 @@
 import { abortable, ClorthoError, encodeUtf8, systemClock } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { BLOCKED, END, encodeSst, PUT, type Row, Sst, type SstCursor, type Step } from '../../src/index.ts';
+import {
+  BLOCKED,
+  END,
+  encodeSst,
+  type MinMax,
+  minMax,
+  PUT,
+  type Row,
+  Sst,
+  type SstCursor,
+  type Step,
+} from '../../src/index.ts';
 
 const ROWS = 4000;
 const STRETCH_BYTES = 8 * 1024;
 
 const keyOf = (row: number): Uint8Array => encodeUtf8(String(row).padStart(5, '0'));
+/** The statistics of a block tell whether it has one of every hundred rows. */
+const collectors = [minMax('rare', { type: 'uint8', offset: 0 })];
+const valueOf = (row: number): Uint8Array => new Uint8Array(100).fill(row % 100 === 50 ? 1 : 0);
 const { bytes } = encodeSst(
   Array.from(
     { length: ROWS },
-    (_, row): Row => ({ key: keyOf(row), timestamp: 1, kind: PUT, value: new Uint8Array(100) }),
+    (_, row): Row => ({ key: keyOf(row), timestamp: 1, kind: PUT, value: valueOf(row) }),
   ),
-  { blockBytes: 1024, codec: 'none' },
+  { blockBytes: 1024, codec: 'none', collectors },
 );
 
 /** A file without a cache, whose reads take a turn of the event loop, and what was asked of it since it is open. */
@@ -31,7 +45,7 @@ class Scene {
 
   async open(): Promise<Sst> {
     const source = { read: this.#read, mayReadEarly: () => !this.isBusy };
-    const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: STRETCH_BYTES });
+    const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: STRETCH_BYTES, collectors });
     [this.reads, this.bytes] = [0, 0];
     return sst;
   }
@@ -84,6 +98,23 @@ describe.each([1, -1])('a cursor that moves by %i', (direction) => {
       await expect.poll(() => scene.waiting).toBe(0);
       expect(scene.reads).toBe(reads);
       expect(scene.bytes).toBeLessThan((2 * rows * bytes.length) / ROWS + 1024);
+    },
+  );
+
+  it.each([2, 8, 20, 40])(
+    'asks for %i blocks between gaps side by side, and for twice as many at most',
+    async (blocks) => {
+      const scene = new Scene();
+      const cursor = (await scene.open()).cursor({ mayMatch: ({ rare }) => (rare as MinMax).max === 1 });
+      const found: number[] = [];
+      let row = await rowAfter(cursor, direction === 1 ? cursor.seekFirst() : cursor.seekLast());
+      while (row >= 0 && (row % 100 !== 50 || found.push(row) < blocks))
+        row = await rowAfter(cursor, direction === 1 ? cursor.next() : cursor.previous());
+      const wanted = Array.from({ length: blocks }, (_, at) => 100 * at + 50);
+      expect(found).toEqual(direction === 1 ? wanted : wanted.map((at) => ROWS - at));
+      expect(scene.reads).toBeLessThanOrEqual(Math.min(2 * blocks, ROWS / 100));
+      expect(scene.bytes / scene.reads).toBeLessThan(1300);
+      expect(scene.atOnce).toBeGreaterThanOrEqual(blocks / 4);
     },
   );
 
