@@ -193,6 +193,30 @@ test('a GET that hangs is answered by its hedge, and given up on the wire', asyn
   await failure(store.get('absent'), 'CLORTHO_NOT_FOUND');
 });
 
+test('a hedge does not wait behind the GETs that came later', async () => {
+  const { server, store } = await testBucket({ clock: systemClock, concurrency: 2, hedge: { quantile: 0 } });
+  await Promise.all(['slow', 'other'].map((key) => store.put(key, bytesOf('v'))));
+  for (let warm = 0; warm < 20; warm += 1) await store.get('other');
+  const keys: string[] = [];
+  server.faults.onRequest = ({ key = '' }) => {
+    const hangs = key === 'slow' && !keys.includes(key);
+    keys.push(key);
+    return { kind: 'delay', delayMs: hangs ? 20_000 : 10 };
+  };
+  await Promise.all([store.get('slow'), ...Array.from({ length: 100 }, () => store.get('other'))]);
+  expect(keys.lastIndexOf('slow')).toBeLessThan(50);
+});
+
+test('a large GET is not hedged by what small ones took', async () => {
+  const { server, store } = await testBucket({ clock: systemClock, hedge: {} });
+  await store.put('k', new Uint8Array(1_000_000));
+  for (let warm = 0; warm < 20; warm += 1) await store.get('k', { length: 10 });
+  const { gets } = store.counters;
+  server.faults.onRequest = () => ({ kind: 'delay', delayMs: 300 });
+  await store.get('k', { length: 1_000_000 });
+  expect(store.counters.gets).toBe(gets + 1);
+});
+
 test('without the option no GET is sent twice', async () => {
   const { server, store } = await testBucket({ clock: systemClock });
   await store.put('k', bytesOf('v'));
