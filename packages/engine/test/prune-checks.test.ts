@@ -92,6 +92,33 @@ it('reads no further than its limit needs, however many rows it checks together 
   }
 });
 
+it('checks few rows for a small limit, however far it has come without a match', async () => {
+  const backends = await newScene({ type: 'put', value: 'n'.repeat(1000) });
+  await using store = await open('memory:', { ...common, ...backends });
+  await store.get(keyOf(0));
+  const where = ({ key }: ScanRow): boolean => (text(key) as string) >= keyOf(5000);
+  await linesOf(store.scan({ prune: { ...prune, where: () => false } }));
+  const { bytesGot } = backends.objects.counters;
+  expect(await linesOf(store.scan({ prune: { ...prune, where }, limit: 1 }))).toHaveLength(1);
+  expect(backends.objects.counters.bytesGot - bytesGot).toBeLessThan(5000);
+});
+
+it('resolves no more folded rows ahead of its consumer than a chunk has', async () => {
+  const backends = await newScene({ type: 'merge', value: '+' });
+  await using store = await open('memory:', { ...common, ...backends, cacheBytes: 0 });
+  await using writer = await open('memory:', { ...common, ...backends });
+  const operands = Array.from(
+    { length: ROWS },
+    (_, row) => ({ type: 'merge', key: keyOf(row), value: '+' }) as const,
+  );
+  await writer.write(operands, { timestamp: 3 });
+  let ahead = 0;
+  const skipsBase = { mayMatch: () => false, where: () => ++ahead > 0 };
+  for await (const _ of store.scan({ prune: skipsBase, atLeast: 'latest' }))
+    if (ahead-- > 1024) expect.unreachable();
+  expect(ahead).toBe(0);
+});
+
 it('does not let a version reappear whose successor ends the block before', async () => {
   const backends = newBackends();
   const tuning = {

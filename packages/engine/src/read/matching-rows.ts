@@ -10,7 +10,7 @@
  * Invariants:
  * - A row is handed out only if it is the version that a point lookup at the same time finds: a skipped block or file
  *   never makes an older version reappear.
- * - Candidates are of one shard of one view, and there are none while checked rows are left.
+ * - Candidates are of one shard of one view. Nothing is read or checked while checked rows are left.
  */
 import {
   type Clock,
@@ -36,24 +36,17 @@ import { valueOf } from './value-of.ts';
 
 /** For so many rows what was skipped is looked through at once; each row is compared with the little that they leave. */
 const STRETCH_ROWS = 32;
-/** The chunks whose rows are checked together take about so much at most. */
+/** The candidates that are checked together take about so much at most, with their chunks; the objects of each take so much. */
 const BATCH_BYTES_MAX = 4 * 1024 * 1024;
+const CANDIDATE_BYTES = 256;
+/** How large a folded row is, only its check tells: no more are checked at once than a chunk has rows. */
+const FOLDED_MAX = 1024;
 
 /** The hash of the key that is checked: one is done with it before the next begins. */
 const keyHash: Hash64 = { low: 0, high: 0 };
 
-/** A row that cannot be handed out unchecked. */
-class Doubt {
-  /** Among the candidates. */
-  readonly place: number;
-  /** What was skipped about its key; `undefined` if it was folded. */
-  readonly skipped: readonly Skipped[] | undefined;
-
-  constructor(place: number, skipped: readonly Skipped[] | undefined) {
-    this.place = place;
-    this.skipped = skipped;
-  }
-}
+/** Why a candidate has to be checked: it was folded, or this was skipped about its key. `undefined`: it need not be. */
+type Doubt = 'folded' | readonly Skipped[] | undefined;
 
 /** What checks stand on. */
 interface MatchContext {
@@ -67,11 +60,16 @@ export class MatchingRows {
   readonly #prune: Prune;
   readonly #signal: AbortSignal | undefined;
   #candidates: ScanRow[] = [];
+  /** By candidate, and how many are in doubt. */
   #doubts: Doubt[] = [];
+  #doubted = 0;
+  /** The last key that was read, until all up to it are checked. */
   #lastKey: Uint8Array | undefined;
-  /** The bytes of the chunks since the first candidate, and from how many on they are checked. */
+  /** What the candidates and their chunks take, and from how much on they are checked. */
   #bytes = 0;
   #batchBytes = 0;
+  /** How many candidates have not stood their checks. */
+  #refuted = 0;
   /** The next one is the last. */
   #checked: ScanRow[] = [];
 
@@ -82,45 +80,48 @@ export class MatchingRows {
     this.#signal = signal;
   }
 
-  /** Whether rows were read that have not been checked. */
+  /** Whether keys were read that no check has come to. */
   get areUnchecked(): boolean {
-    return this.#candidates.length > 0;
+    return this.#lastKey !== undefined;
   }
 
   /** Tells whether it is time to check, for a scan that may return so many more rows. */
   isDue(left: number): boolean {
-    return this.#doubts.length === 0 || this.#bytes >= this.#batchBytes || this.#candidates.length >= left;
+    if (!this.areUnchecked) return false;
+    return this.#doubted === 0 || this.#bytes >= this.#batchBytes || this.#candidates.length >= left;
   }
 
   /** Asks the predicate about the rows of a chunk, but for those that were `folded`, until `left` are sure. */
   add(chunk: ScanChunk, folded: ReadonlySet<number>, pruning: Pruning, left: number): void {
     const keys = keysOf(chunk, 0, chunk.length);
     const nearChunk = pruning.advanceTo(keys).filter((skipped) => overlaps(skipped, keys));
-    const [candidates, doubts] = [this.#candidates, this.#doubts];
+    const candidates = this.#candidates;
     let near = nearChunk;
-    for (let index = 0; index < chunk.length && candidates.length - doubts.length < left; index += 1) {
+    for (let index = 0; index < chunk.length && candidates.length - this.#doubted < left; index += 1) {
       if (index % STRETCH_ROWS === 0 && nearChunk.length > 0) {
         const stretch = keysOf(chunk, index, Math.min(index + STRETCH_ROWS, chunk.length));
         near = nearChunk.filter((skipped) => overlaps(skipped, stretch));
       }
       const row = chunk.row(index);
-      const isFolded = folded.has(index);
-      if (!isFolded && !this.#takes(row)) continue;
-      if (isFolded) doubts.push(new Doubt(candidates.length, undefined));
-      else if (near.some((skipped) => mayHide(skipped, row))) doubts.push(new Doubt(candidates.length, near));
-      candidates.push(row);
+      if (folded.has(index)) this.#addCandidate(row, 'folded');
+      else if (this.#takes(row))
+        this.#addCandidate(row, near.some((skipped) => mayHide(skipped, row)) ? near : undefined);
     }
     this.#lastKey = chunk.key(chunk.length - 1);
-    if (candidates.length > 0) this.#bytes += chunk.keyBytes.length + chunk.valueBytes.length;
+    this.#bytes += chunk.keyBytes.length + chunk.valueBytes.length;
   }
 
-  /** Checks all candidates, which were read of `target`. Returns the last key that was read since the check before. If it fails, clear. */
-  async check(target: LookupTarget): Promise<Uint8Array | undefined> {
-    const last = this.#lastKey;
-    const rows: (ScanRow | undefined)[] = this.#candidates;
-    if (this.#doubts.length > 0) await this.#settleDoubts(target, rows);
-    this.#checked = rows.filter((row) => row !== undefined).reverse();
-    this.#dropCandidates();
+  /**
+   * Checks the first candidates, which were read of `target`: as many as may be `left` to return, or as were refuted so far. Returns the
+   * key up to which all are checked. If it fails, clear.
+   */
+  async check(target: LookupTarget, left: number): Promise<Uint8Array> {
+    const count = this.#countToCheck(Math.max(left, this.#refuted));
+    const [rows, doubts] = [this.#candidates.splice(0, count), this.#doubts.splice(0, count)];
+    const last = this.#candidates.length > 0 ? (rows.at(-1) as ScanRow).key : (this.#lastKey as Uint8Array);
+    this.#checked = (this.#doubted > 0 ? await this.#settle(target, rows, doubts) : rows).reverse();
+    this.#refuted += count - this.#checked.length;
+    if (this.#candidates.length === 0) this.#dropCandidates();
     return last;
   }
 
@@ -147,35 +148,57 @@ export class MatchingRows {
     return Boolean(answer);
   }
 
+  #addCandidate(row: ScanRow, doubt: Doubt): void {
+    this.#candidates.push(row);
+    this.#doubts.push(doubt);
+    this.#bytes += CANDIDATE_BYTES;
+    if (doubt !== undefined) this.#doubted += 1;
+  }
+
   #dropCandidates(): void {
     this.#candidates = [];
     this.#doubts = [];
+    this.#doubted = 0;
     this.#lastKey = undefined;
     this.#bytes = 0;
   }
 
-  /** Puts what the store has in the places of the rows that are in doubt: nothing, if that is not wanted. */
-  async #settleDoubts(whole: LookupTarget, rows: (ScanRow | undefined)[]): Promise<void> {
-    const doubts = this.#doubts;
-    const rowOf = (at: number): ScanRow => rows[(doubts[at] as Doubt).place] as ScanRow;
-    const found = new Array<ScanRow | number | undefined>(doubts.length);
+  #countToCheck(countMax: number): number {
+    const end = Math.min(countMax, this.#doubts.length);
+    let count = 0;
+    for (let folded = 0; count < end && folded < FOLDED_MAX; count += 1)
+      if (this.#doubts[count] === 'folded') folded += 1;
+    return count;
+  }
+
+  /** Returns what the store has in place of candidates, as far as it is wanted. */
+  async #settle(whole: LookupTarget, rows: readonly ScanRow[], doubts: readonly Doubt[]): Promise<ScanRow[]> {
+    /** Of a folded one its row; of another one the newest timestamp that was skipped. */
+    const found = new Array<ScanRow | number | undefined>(rows.length);
+    const taken: UseFound<ScanRow | undefined> = (resolved, _, key) => {
+      const row = scanRow(key as OwnBytes, valueOf(resolved), resolved.timestamp);
+      return this.#takes(row) ? row : undefined;
+    };
     const conclude: Conclude<ScanRow | number> = (lookup, target, key, signal) =>
-      target === whole ? resolveLookup(lookup, whole, key, foundRow, signal) : lookup.newestTimestamp;
+      target === whole ? resolveLookup(lookup, whole, key, taken, signal) : lookup.newestTimestamp;
     const lookups = new Lookups(found, conclude, this.#context, this.#signal);
     await lookups.run(
-      doubts.map((_, at) => rowOf(at).key),
+      rows.map(({ key }) => key),
       (_, at) => {
-        const { skipped } = doubts[at] as Doubt;
-        return skipped === undefined ? whole : this.#hidingFiles(whole, skipped, rowOf(at));
+        const doubt = doubts[at];
+        return doubt === 'folded' ? whole : doubt && this.#hidingFiles(whole, doubt, rows[at] as ScanRow);
       },
     );
-    for (const [at, { place, skipped }] of doubts.entries()) {
-      const value = found[at];
-      if (typeof value === 'object') rows[place] = this.#takes(value) ? value : undefined;
-      else if (skipped === undefined || (value ?? 0) > rowOf(at).timestamp) rows[place] = undefined;
-    }
     if (lookups.haveLoaded)
       this.#batchBytes = Math.min(BATCH_BYTES_MAX, 2 * Math.max(this.#batchBytes, this.#bytes));
+    const settled: ScanRow[] = [];
+    for (const [at, row] of rows.entries()) {
+      const [value, doubt] = [found[at], doubts[at]];
+      if (doubt !== undefined) this.#doubted -= 1;
+      if (typeof value === 'object') settled.push(value);
+      else if (doubt !== 'folded' && (value ?? 0) <= row.timestamp) settled.push(row);
+    }
+    return settled;
   }
 
   /** Returns the files that may have a newer version of a row where they were skipped, if there are any. */
@@ -195,9 +218,6 @@ export class MatchingRows {
     return new LookupTarget(whole, family, { ...NO_FILES, delta }, time);
   }
 }
-
-const foundRow: UseFound<ScanRow> = (resolved, _, key) =>
-  scanRow(key as OwnBytes, valueOf(resolved), resolved.timestamp);
 
 function mayHide(skipped: Skipped, row: ScanRow): boolean {
   return skipped.file.maxTimestamp > row.timestamp && holdsKey(skipped, row.key);

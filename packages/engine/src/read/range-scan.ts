@@ -21,7 +21,7 @@ import {
   throwIfAborted,
 } from '@clortho/base';
 import { NO_FILES, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
-import { BLOCKED, END } from '@clortho/sst';
+import { BLOCKED, END, ROW, type Step } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { finishesWithin } from '../finishes-within.ts';
@@ -255,27 +255,28 @@ export class RangeScan {
       if (this.#handOut(matching)) return rows;
       const shard = this.#shard ?? this.#enterShard();
       if (shard === undefined) return undefined;
-      const { target, pruning } = shard.range;
-      const folded = new Set<number>();
-      const step = shard.fill(rows, this.#rowsMax, CHUNK_BYTES, (row) => folded.add(row));
-      const read = rows.length > 0 ? rows.takeChunk() : undefined;
-      if (read !== undefined) matching.add(read, folded, pruning as Pruning, this.#left);
-      if (step === END || matching.isDue(this.#left)) {
-        const last = await matching.check(target);
-        if (last !== undefined) this.#pass(last);
-      }
-      if (step === END) this.#leaveShard();
-      if (this.#handOut(matching)) return rows;
-      if (step === BLOCKED) {
+      const step = matching.isDue(this.#left) ? ROW : this.#read(shard, matching);
+      // A scan that is blocked, or at its end, says so again in the next round.
+      if (matching.isDue(this.#left) || (step === END && matching.areUnchecked))
+        this.#pass(await matching.check(shard.range.target, this.#left));
+      else if (step === END) this.#leaveShard();
+      else if (step === BLOCKED) {
         this.#load();
         return BLOCKED;
       }
-      const keys = read?.length ?? HIDDEN_KEYS_MAX;
-      for (let turn = turns.goOn(keys); turn !== undefined && !signal?.aborted; turn = turns.goOn(keys))
-        await turn;
+      for (let turn = turns.look(); turn !== undefined && !signal?.aborted; turn = turns.look()) await turn;
       throwIfAborted(signal);
     }
     return undefined;
+  }
+
+  /** Reads a chunk of a pruned scan. */
+  #read(shard: ShardScan, matching: MatchingRows): Step {
+    const rows = this.#rows;
+    const folded = new Set<number>();
+    const step = shard.fill(rows, this.#rowsMax, CHUNK_BYTES, (row) => folded.add(row));
+    if (rows.length > 0) matching.add(rows.takeChunk(), folded, shard.range.pruning as Pruning, this.#left);
+    return step;
   }
 
   /** Gathers rows that were checked, and tells whether there are any. */

@@ -8,7 +8,7 @@
  * - The SDK itself never repeats a request (`maxAttempts: 1`): whoever repeats must know that an earlier attempt
  *   may have landed.
  * - A waiting repetition holds no place and no socket, and does not outlast `close`.
- * - The time in which a request waits for a place takes nothing from its budget for repetitions.
+ * - The time in which a request waits for its first place takes nothing from its budget for repetitions. Later waits do: in an outage it has to end.
  */
 import type * as Sdk from '@aws-sdk/client-s3';
 import {
@@ -114,16 +114,16 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
             systemClockOffset = loaded.client.config.systemClockOffset;
           }
         });
-      let queuedMs = 0;
+      let queuedMs: number | undefined;
       const sendInPlace = (): Promise<T> => {
         const sinceMs = clock.monotonic();
         const whenPlaced = (): Promise<T> => {
-          queuedMs += clock.monotonic() - sinceMs;
+          queuedMs ??= clock.monotonic() - sinceMs;
           return send();
         };
         return inPlace(lane, whenPlaced, signal);
       };
-      const unqueued: Clock = { ...waits, monotonic: () => clock.monotonic() - queuedMs };
+      const unqueued: Clock = { ...waits, monotonic: () => clock.monotonic() - (queuedMs ?? 0) };
       try {
         return await retry(policy, { clock: unqueued, random, signal }, repeats, sendInPlace);
       } catch (error) {

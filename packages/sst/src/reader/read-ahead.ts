@@ -67,8 +67,6 @@ export class ReadAhead {
   #direction: 1 | -1 = 1;
   #isWanted: IsWanted | undefined;
   #beyond = 0;
-  /** Whether the cursor came to the last load over blocks that it does not want. */
-  #isPastGap = false;
   /** What the cursor has come through since stretches began to grow. */
   #passedBytes = 0;
 
@@ -114,7 +112,7 @@ export class ReadAhead {
     this.#direction = direction;
     this.#isWanted = isWanted;
     const before = ordinal - direction;
-    this.#isPastGap = from !== undefined && from !== before && !isWanted(before);
+    const isPastGap = from !== undefined && from !== before && !isWanted(before);
     const early = this.#early?.take(ordinal);
     const goesOn = early !== undefined || (from !== undefined && this.#holds(from));
     this.#passedBytes = goesOn
@@ -122,7 +120,7 @@ export class ReadAhead {
       : this.#bytesOf(this.firstBlocks);
     const windowBytes = Math.min(goesOn ? 2 * this.#windowBytes : this.#passedBytes, this.#windowBytesMax);
     if (early !== undefined) {
-      this.#overlap(early.first, early.end, windowBytes, early.stretch === undefined, signal);
+      this.#overlap(early.first, early.end, windowBytes, isPastGap, early.stretch === undefined, signal);
       const stretch = await early.with(ordinal, signal);
       if (stretch !== undefined) return this.#share(stretch, windowBytes, ordinal);
       this.#early?.clear();
@@ -136,7 +134,7 @@ export class ReadAhead {
         : this.#blocks
             .readStretch(ordinal, first, end, signal)
             .then((stretch) => this.#share(stretch, windowBytes, ordinal));
-    this.#overlap(first, end, windowBytes, true, signal);
+    this.#overlap(first, end, windowBytes, isPastGap, true, signal);
     return loading;
   }
 
@@ -146,7 +144,7 @@ export class ReadAhead {
     const left = this.#direction === 1 ? this.#end - 1 - ordinal : ordinal - this.#first;
     if (2 * left >= this.#end - this.#first) return;
     const windowBytes = Math.min(2 * this.#windowBytes, this.#windowBytesMax);
-    this.#askEarly(this.#first, this.#end, 1, windowBytes, signal);
+    this.#askEarly(this.#first, this.#end, 1, windowBytes, false, signal);
   }
 
   /**
@@ -204,14 +202,15 @@ export class ReadAhead {
     first: number,
     end: number,
     windowBytes: number,
+    isPastGap: boolean,
     hasToWait: boolean,
     signal: AbortSignal | undefined,
   ): void {
-    if (this.#isPastGap) this.#askEarly(first, end, SCATTERED_MAX, windowBytes, signal);
+    if (isPastGap) this.#askEarly(first, end, SCATTERED_MAX, windowBytes, true, signal);
     else if (windowBytes > 0 && windowBytes >= this.#windowBytesMax) {
       const earned = Math.floor(this.#passedBytes / (PASSED_PER_EARLY * windowBytes));
       this.#earlyWanted = Math.min(this.#earlyWanted + (hasToWait ? 1 : 0), earned, EARLY_MAX);
-      this.#askEarly(first, end, this.#earlyWanted, windowBytes, signal);
+      this.#askEarly(first, end, this.#earlyWanted, windowBytes, false, signal);
     }
   }
 
@@ -221,6 +220,7 @@ export class ReadAhead {
     end: number,
     count: number,
     windowBytes: number,
+    passesGaps: boolean,
     signal: AbortSignal | undefined,
   ): void {
     const [blocks, direction, isWanted] = [this.#blocks, this.#direction, this.#isWanted];
@@ -229,9 +229,9 @@ export class ReadAhead {
     if (early.length === 0) this.#beyond = direction === 1 ? end : first - 1;
     const bytesMax = Math.min(this.bytesMax, (1 + EARLY_MAX) * blocks.readAheadBytesMax);
     let room = bytesMax - this.#bytesWithin(first, end);
-    if (this.#isPastGap) room = Math.min(room, this.#passedBytes);
+    if (passesGaps) room = Math.min(room, this.#passedBytes);
     room -= early.bytesBy((from, to) => this.#bytesWithin(from, to));
-    let passable = this.#isPastGap ? GAP_BLOCKS_MAX : 0;
+    let passable = passesGaps ? GAP_BLOCKS_MAX : 0;
     try {
       while (
         early.length < count &&

@@ -6,6 +6,7 @@ import {
   BLOCKED,
   END,
   encodeSst,
+  type MayMatch,
   type MinMax,
   minMax,
   PUT,
@@ -19,8 +20,11 @@ const ROWS = 4000;
 const STRETCH_BYTES = 8 * 1024;
 
 const keyOf = (row: number): Uint8Array => encodeUtf8(String(row).padStart(5, '0'));
-/** The statistics of a block tell whether it has one of every hundred rows. */
-const collectors = [minMax('rare', { type: 'uint8', offset: 0 })];
+/** The statistics of a block tell whether it has one of every hundred rows, and which rows. */
+const collectors = [
+  minMax('rare', { type: 'uint8', offset: 0 }),
+  minMax('row', ({ keyBytes, keyStart, keyEnd }) => Number(Buffer.from(keyBytes.subarray(keyStart, keyEnd)))),
+];
 const valueOf = (row: number): Uint8Array => new Uint8Array(100).fill(row % 100 === 50 ? 1 : 0);
 const { bytes } = encodeSst(
   Array.from(
@@ -117,6 +121,22 @@ describe.each([1, -1])('a cursor that moves by %i', (direction) => {
       expect(scene.atOnce).toBeGreaterThanOrEqual(blocks / 4);
     },
   );
+
+  it('does not search a gap whenever it is told to prefetch', async () => {
+    let asked = 0;
+    const wanted = direction === 1 ? [50, 150] : [ROWS - 50, ROWS - 150];
+    const mayMatch: MayMatch = ({ row }) => {
+      asked += 1;
+      return wanted.some((at) => (row as MinMax).min <= at && at <= (row as MinMax).max);
+    };
+    const cursor = (await new Scene().open()).cursor({ mayMatch });
+    let move = direction === 1 ? cursor.seekFirst() : cursor.seekLast();
+    while ((await rowAfter(cursor, move)) >= 0 && cursor.blocksRead < 2)
+      move = direction === 1 ? cursor.next() : cursor.previous();
+    const before = asked;
+    for (let times = 0; times < 10; times += 1) cursor.prefetch();
+    expect(asked - before).toBeLessThanOrEqual(10);
+  });
 
   it('asks for nothing early of a source that is busy', async () => {
     const scene = new Scene();

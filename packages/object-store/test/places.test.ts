@@ -1,0 +1,48 @@
+/** Two lanes to the same places. */
+import { virtualClock } from '@clortho/testkit';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { places } from '../src/backend/places.ts';
+
+test('slow requests of one lane leave half of the places to quick ones of the other', async () => {
+  const clock = virtualClock();
+  const inPlace = places(8);
+  const quick = Array.from({ length: 200 }, () => inPlace('get', () => clock.sleep(20), undefined));
+  const slow = Array.from({ length: 80 }, () => inPlace('other', () => clock.sleep(400), undefined));
+  expect(await clock.advanceUntil(Promise.all(quick), (200 / 4) * 20 + 100)).toBe(true);
+  expect(await clock.advanceUntil(Promise.all(slow), (80 / 8) * 400)).toBe(true);
+});
+
+test('no more than so many run, each lane in order, and who gave up takes no place', async () => {
+  const request = fc.record({
+    lane: fc.constantFrom('get', 'other'),
+    ms: fc.integer({ min: 1, max: 9 }),
+    abortMs: fc.option(fc.nat(20)),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.integer({ min: 1, max: 4 }), fc.array(request), async (count, requests) => {
+      const clock = virtualClock();
+      const inPlace = places(count);
+      const begun = { get: [] as number[], other: [] as number[] };
+      let running = 0;
+      const all = requests.map(async ({ lane, ms, abortMs }, at) => {
+        const abort = new AbortController();
+        const task = async (): Promise<void> => {
+          begun[lane].push(at);
+          expect(++running).toBeLessThanOrEqual(count);
+          await clock.sleep(ms);
+          running -= 1;
+        };
+        const aborting = abortMs === null ? undefined : clock.sleep(abortMs).then(() => abort.abort());
+        await inPlace(lane, task, abort.signal).catch((error: unknown) => {
+          expect(error).toMatchObject({ code: 'CLORTHO_ABORTED' });
+        });
+        await aborting;
+      });
+      expect(await clock.advanceUntil(Promise.all(all), 1000)).toBe(true);
+      for (const order of Object.values(begun)) expect(order).toEqual(order.toSorted((a, b) => a - b));
+      const after = Array.from({ length: count }, () => inPlace('get', () => clock.sleep(10), undefined));
+      expect(await clock.advanceUntil(Promise.all(after), 15)).toBe(true);
+    }),
+  );
+});
