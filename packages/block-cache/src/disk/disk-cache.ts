@@ -92,7 +92,7 @@ export interface DiskCache {
    * Returns what {@link DiskCache.get} does, fetching the pages that are missing and writing them to the cache in the
    * background. Concurrent reads share fetches; those that are next to each other become one.
    *
-   * `fetch` is asked for ranges of whole pages, within the object, or for just the range while the cache takes none in.
+   * `fetch` is asked for ranges of whole pages, within the object, or for just the range if the cache would take none of them in.
    * `signal` ends the wait for fetches, and those that nobody else waits for.
    *
    * @throws whatever `fetch` throws, to every caller that shares it; `CLORTHO_ABORTED`; `CLORTHO_CORRUPT` if it returns another length.
@@ -201,11 +201,15 @@ function diskCache({
       const missing = keys.filter(
         (key, index) => parts[index] === undefined && writer.find(key) === undefined,
       );
-      if (missing.length > 0 && !access.canWrite())
+      const missedOf = (key: PageKey): PageRange => cut(key, offset, length);
+      const isRefused = (): boolean =>
+        onlyKnown &&
+        missing.length === keys.length &&
+        !keys.some(loader.isUnderWay) &&
+        store.refuses(keys, missedOf);
+      if (missing.length > 0 && (!access.canWrite() || isRefused()))
         return copyBytes(await abortable(loader.pass(object.name, fetch, offset, length, signal), signal));
-      const missedOf = (key: PageKey): PageRange | undefined =>
-        onlyKnown ? cut(key, offset, length) : undefined;
-      const flights = loader.load(missing, fetch, missedOf, signal);
+      const flights = loader.load(missing, fetch, onlyKnown ? missedOf : () => undefined, signal);
       const whole = keys.map(async (key, index) => {
         const payload = writer.find(key) ?? flights[missing.indexOf(key)]?.payload;
         return (

@@ -41,6 +41,8 @@ export interface PageLoader {
     missedOf: (key: PageKey) => Missed | undefined,
     signal: AbortSignal | undefined,
   ): PageFlight[];
+  /** Tells whether a page is being fetched. */
+  readonly isUnderWay: (key: PageKey) => boolean;
   /**
    * Fetches exactly a range, and keeps nothing.
    *
@@ -142,6 +144,7 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
         };
       });
     },
+    isUnderWay,
     pass,
     forget(name) {
       for (const [id, flight] of flights) if (flight.name === name) flights.delete(id);

@@ -21,7 +21,7 @@
  * - A page that was removed stays so, even if its tag is still on disk.
  * - Uses and ghosts are in memory only: after a restart pages have none, which costs a few wrong choices.
  */
-import type { Missed } from './page-key.ts';
+import type { Missed, PageRange } from './page-key.ts';
 
 const USES_MAX = 3;
 
@@ -134,24 +134,30 @@ export function takeWay(set: PageSet, tag: number, missed?: Missed, mayGrow = tr
     const unwanted = unwantedWay(set);
     return unwanted < 0 ? undefined : take(set, unwanted);
   }
-  const ghost = set.ghosts.indexOf(tag);
-  if (missed !== undefined) {
-    const [start, end] = missed;
-    if (ghost < 0) {
-      haunt(set, tag, end);
-      return undefined;
-    }
-    if (start > 0 && start === set.missedTo[ghost]) {
-      // Once: who comes by many small reads would fetch the page for each.
-      set.missedTo[ghost] = 0;
-      return undefined;
-    }
+  if (missed !== undefined && isStranger(set, tag, missed)) {
+    turnAway(set, tag, missed);
+    return undefined;
   }
+  const ghost = set.ghosts.indexOf(tag);
   if (ghost >= 0) set.ghosts[ghost] = 0;
   const victim = findVictim(set);
   if (victim === undefined) return undefined;
   haunt(set, set.tags[victim] as number, 0);
   return take(set, victim);
+}
+
+/** Tells whether a page of which a range is missed is not taken in where no way is free. */
+export function isStranger(set: PageSet, tag: number, [start]: PageRange): boolean {
+  const ghost = set.ghosts.indexOf(tag);
+  return ghost < 0 || (start > 0 && start === set.missedTo[ghost]);
+}
+
+/** Remembers the miss of a stranger. */
+export function turnAway(set: PageSet, tag: number, [, end]: PageRange): void {
+  const ghost = set.ghosts.indexOf(tag);
+  if (ghost < 0) haunt(set, tag, end);
+  // Once: who comes by many small reads would ask the source for each.
+  else set.missedTo[ghost] = 0;
 }
 
 /** Ends what {@link takeWay} or {@link takeBackWay} began: the way holds the tag, or is free if `tag` is 0. */

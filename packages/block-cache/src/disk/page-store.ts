@@ -24,6 +24,8 @@ import {
   countUse,
   failWay,
   freeWay,
+  isStranger,
+  openWay,
   type PageSet,
   pageSet,
   refreshTags,
@@ -31,6 +33,7 @@ import {
   type TakenWay,
   takeBackWay,
   takeWay,
+  turnAway,
 } from './page-set.ts';
 import type { FileIo } from './shared-file.ts';
 
@@ -51,6 +54,8 @@ export interface PageStore {
   read(key: PageKey, start: number, end: number): Promise<Uint8Array | undefined>;
   /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for. */
   hasRoomFor(key: PageKey): Promise<boolean>;
+  /** Tells whether none of these pages, of which ranges were just missed, would be taken in. Then these misses are remembered. */
+  refuses(keys: readonly PageKey[], missedOf: (key: PageKey) => PageRange): boolean;
   /**
    * Writes a page unless it is there already, and tells whether it is there. With `missed`, the range that was asked for, a
    * full set takes it in only if it was missed before. The page is not kept if `isWanted` says so in the end.
@@ -204,6 +209,16 @@ export function pageStore(
       const set = await refresh(setOf(key));
       return set !== undefined && canWarm(set, key.tag, mayGrow());
     },
+    refuses(keys, missedOf) {
+      const isRefused = (key: PageKey): boolean => {
+        const set = known.get(setOf(key));
+        return set !== undefined && openWay(set, mayGrow()) < 0 && isStranger(set, key.tag, missedOf(key));
+      };
+      if (!keys.every(isRefused)) return false;
+      for (const key of keys) turnAway(known.get(setOf(key)) as PageSet, key.tag, missedOf(key));
+      counters.refused += keys.length;
+      return true;
+    },
     async write(key, payload, missed, isWanted) {
       if (!access.canWrite()) return false;
       const set = await refresh(setOf(key));
@@ -250,6 +265,7 @@ export function noPages(): PageStore {
     counters: noCounts(),
     read: () => Promise.resolve(undefined),
     hasRoomFor: () => Promise.resolve(false),
+    refuses: () => false,
     write: () => Promise.resolve(false),
     drop: () => Promise.resolve(),
   };

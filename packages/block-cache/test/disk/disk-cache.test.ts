@@ -348,6 +348,24 @@ describe('limits', () => {
   });
 });
 
+describe('a cache that is full', () => {
+  it('fetches just the range of a page that it will not keep, and the page at its second miss', async () => {
+    const { cache } = await opened(16);
+    const filler = objectOf('filler', 16 * PAGE);
+    await cache.put(filler, 0, bytesOf(filler, 0, filler.bytes));
+    const { fetch, asked } = fetchOf(object);
+    for (let round = 0; round < 3; round += 1) {
+      expectBytes(await cache.read(object, 5, 10, fetch), bytesOf(object, 5, 10));
+      await cache.settled();
+    }
+    expect(asked).toEqual([
+      [5, 10],
+      [0, PAGE],
+    ]);
+    expect(cache.stats()).toMatchObject({ refused: 1, evictions: 1, hits: 1 });
+  });
+});
+
 describe('a cache that takes nothing in', () => {
   it('returns copies all the same', async () => {
     const { cache } = await opened(16, { bytesMax: 0 });

@@ -198,7 +198,7 @@ test('a hedge does not wait behind the GETs that came later', async () => {
   await Promise.all(['slow', 'other'].map((key) => store.put(key, bytesOf('v'))));
   for (let warm = 0; warm < 20; warm += 1) await store.get('other');
   const keys: string[] = [];
-  server.faults.onRequest = ({ key = '' }) => {
+  server.faults.onRequest = ({ key }) => {
     const hangs = key === 'slow' && !keys.includes(key);
     keys.push(key);
     return { kind: 'delay', delayMs: hangs ? 20_000 : 10 };
