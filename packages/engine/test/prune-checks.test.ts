@@ -103,6 +103,28 @@ it('checks few rows for a small limit, however far it has come without a match',
   expect(backends.objects.counters.bytesGot - bytesGot).toBeLessThan(5000);
 });
 
+it('holds a bounded number of rows, however small they are', async () => {
+  const backends = newBackends();
+  const tuning = { threads: 0, blockBytes: 1024, headFileBytes: 0 };
+  await using store = await open('memory:', { ...common, ...backends, tuning });
+  const keys = Array.from({ length: 4 * ROWS }, (_, row) => keyOf(row));
+  await store.write(
+    keys.map((key) => ({ type: 'put', key, value: 'y' })),
+    { timestamp: 1 },
+  );
+  await store.compact();
+  const changed = keys.filter((_, row) => row % 1000 === 0);
+  await store.write(
+    changed.map((key) => ({ type: 'put', key, value: 'n' })),
+    { timestamp: 2 },
+  );
+  await using reader = await open('memory:', { ...common, ...backends, cacheBytes: 0 });
+  let [ahead, aheadMax] = [0, 0];
+  const where = (): boolean => ++ahead > 0;
+  for await (const _ of reader.scan({ prune: { ...prune, where } })) aheadMax = Math.max(aheadMax, ahead--);
+  expect(aheadMax).toBeLessThan(ROWS);
+});
+
 it('resolves no more folded rows ahead of its consumer than a chunk has', async () => {
   const backends = await newScene({ type: 'merge', value: '+' });
   await using store = await open('memory:', { ...common, ...backends, cacheBytes: 0 });

@@ -1,6 +1,6 @@
 /** More requests than places: who waits for whom, and what waiting costs. */
 import { expect, test } from 'vitest';
-import { bytesOf } from '../fixture.ts';
+import { bytesOf, failure } from '../fixture.ts';
 import { failFirst, testBucket } from './bucket.ts';
 
 const MANY = 40;
@@ -29,8 +29,8 @@ test('a request that has waited long for a place is repeated like any other', as
   const retry = { attemptsMax: 10, delayMs: 1, delayMsMax: 1, elapsedMsMax: 1000 };
   const { server, store, clock } = await testBucket({ concurrency: 1, retry });
   await store.put('k', bytesOf('v'));
-  const failure = { kind: 'error', status: 500, code: 'InternalError' } as const;
-  failFirst(server, 'GetObject', [undefined, failure, undefined, failure]);
+  const error = { kind: 'error', status: 500, code: 'InternalError' } as const;
+  failFirst(server, 'GetObject', [undefined, error, undefined, error]);
   const { onRequest } = server.faults;
   // Those that succeed take their time.
   server.faults.onRequest = async (subject) => {
@@ -40,4 +40,15 @@ test('a request that has waited long for a place is repeated like any other', as
   };
   const all = await Promise.all([store.get('k'), store.get('k'), store.get('k')]);
   expect(all).toEqual([bytesOf('v'), bytesOf('v'), bytesOf('v')]);
+});
+
+test('in an outage the waits of repetitions count', async () => {
+  const retry = { attemptsMax: 10, delayMs: 1, delayMsMax: 1, elapsedMsMax: 1000 };
+  const { server, store, clock } = await testBucket({ concurrency: 1, retry });
+  server.faults.onRequest = async () => {
+    await clock.sleep(100);
+    return { kind: 'error', status: 500, code: 'InternalError' };
+  };
+  await Promise.all(Array.from({ length: 10 }, () => failure(store.get('k'), 'CLORTHO_UNAVAILABLE')));
+  expect(store.counters.gets).toBeLessThan(50);
 });
