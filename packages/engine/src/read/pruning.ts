@@ -36,19 +36,18 @@ export class Pruning {
 
   /** Nothing was skipped yet. */
   constructor(mayMatch: MayMatch, collectors: readonly CollectorDefinition[], reverse: boolean) {
-    // `statistics.absent?.mayContain(key)` is `undefined`, and says nothing.
-    this.#mayMatch = (statistics) => (mayMatch(statistics) as unknown) !== false;
+    this.#mayMatch = mayMatch;
     this.#collectors = collectors;
     this.#reverse = reverse;
   }
 
-  /** Decides whether a whole file is skipped, by the statistics that the manifest has of it. */
+  /** Decides whether a whole file is skipped, by the statistics that the manifest has of it: as with blocks, only for `false`. */
   skips(file: FileEntry): boolean {
     if (hasOperands(file)) return false;
     const statistics = decodeStatistics(
       this.#collectors.map((collector) => [collector, file.statistics[collector.name] ?? EMPTY_BYTES]),
     );
-    if (this.#mayMatch(statistics)) return false;
+    if ((this.#mayMatch(statistics) as unknown) !== false) return false;
     if (file.tier === 'delta') this.#skipped.push({ file, lower: file.lower, upper: file.upper });
     return true;
   }

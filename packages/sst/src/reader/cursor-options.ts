@@ -4,7 +4,7 @@ import type { MayMatch } from '../collector/collector.ts';
 
 /** How a cursor reads, and what it shows. */
 export interface SstCursorOptions {
-  /** Blocks whose statistics it refuses are passed over as if they were empty: the caller knows what that hides. */
+  /** Blocks for whose statistics it returns `false` are passed over as if they were empty: the caller knows what that hides. */
   readonly mayMatch?: MayMatch | undefined;
   /** Is told the ordinal of every block that a move passes over, by `mayMatch` or by `asOf`. */
   readonly onSkip?: ((ordinal: number) => void) | undefined;

@@ -371,7 +371,8 @@ export class SstCursor implements BlockCursor {
       const entry = ordinal - firstBlock;
       if (integerAt(minTimestamps, entry) > asOf || integerAt(maxEnds, entry) <= asOf) return false;
     }
-    return this.#mayMatch === undefined || this.#mayMatch(this.#statistics.block(ordinal));
+    // `statistics.absent?.mayContain(key)` is `undefined`, and says nothing.
+    return (this.#mayMatch?.(this.#statistics.block(ordinal)) as unknown) !== false;
   }
 
   /** Returns the row to begin with, which may lie beyond the rows of the block, on either side. */

@@ -202,6 +202,11 @@ describe.each([1, -1])('a cursor that moves by %i', (direction) => {
   });
 });
 
+it('skips no block for which a predicate has no answer', async () => {
+  const cursor = (await new Scene().open()).cursor({ mayMatch: () => undefined as never });
+  expect(await rowAfter(cursor, cursor.seekFirst())).toBe(0);
+});
+
 it('shows the same rows whatever was asked for early, across seeks and turns', async () => {
   const move = fc.record({
     seek: fc.option(fc.nat(ROWS - 1), { freq: 2 }),
