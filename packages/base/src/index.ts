@@ -56,6 +56,7 @@ export { type RetryContext, type RetryPolicy, type RetryVerdict, retry } from '.
 export { Rounds } from './rounds.ts';
 export { Slabs } from './slabs.ts';
 export { allSteps, eachInSteps, type Steps } from './steps.ts';
+export { endTricklingAnswers, type RequestHandler } from './trickling.ts';
 export { unfilledMemory } from './unfilled-memory.ts';
 export { decodeVarint, encodeVarint, VARINT_BYTES_MAX, varintBytes } from './varint.ts';
 export { zipf } from './zipf.ts';

@@ -160,6 +160,8 @@ export interface AwsOptions {
   readonly credentials?: S3Credentials | (() => Promise<S3Credentials>) | undefined;
   /** Some S3 gateways compare ETags without their quotes. */
   readonly unquotedEtags?: boolean | undefined;
+  /** The most requests for objects, and connections to S3, at once; 64 by default. Cold reads come to this many per round trip. */
+  readonly concurrency?: number | undefined;
   /** Sends a second GET for a part of a file when the first takes longer than most; `{}` for the defaults. Never by default. */
   readonly hedge?: HedgeOptions | undefined;
 }

@@ -56,6 +56,9 @@ export interface ExpectedHead {
   readonly version?: number | undefined;
 }
 
+/** Where the gets of segments wait: not behind those of files, for commits and refreshes wait for them. */
+const SEGMENT_LANE = 'manifest';
+
 /**
  * Returns the state that a head register's bytes stand for, reusing `known` where the head only moved on from it.
  *
@@ -107,7 +110,7 @@ export async function loadSegment(
   signal?: AbortSignal,
 ): Promise<Segment> {
   const key = segmentKey(reference.id);
-  const bytes = await objects.get(key, { signal }).catch((cause: unknown) => {
+  const bytes = await objects.get(key, { signal, lane: SEGMENT_LANE }).catch((cause: unknown) => {
     throw isClorthoError(cause, 'CLORTHO_NOT_FOUND') ? new VanishedSegment(key, cause) : cause;
   });
   const { store, shard, segment } = decodeSegment(bytes, key);

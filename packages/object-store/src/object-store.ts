@@ -28,6 +28,11 @@ export interface GetOptions extends CallOptions {
   readonly offset?: number | undefined;
   /** How many bytes; to the end by default. Fewer come back only where the blob ends. */
   readonly length?: number | undefined;
+  /**
+   * Where it waits while the store has as many requests under way as it may: gets do not wait behind those of another lane. Any name
+   * will do, and a few are enough; `''` by default.
+   */
+  readonly lane?: string | undefined;
 }
 
 /** Options of {@link ObjectStore.list}. */

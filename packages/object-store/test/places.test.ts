@@ -1,4 +1,4 @@
-/** Two lanes to the same places. */
+/** Lanes to the same places. */
 import { virtualClock } from '@clortho/testkit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -13,9 +13,28 @@ test('slow requests of one lane leave half of the places to quick ones of the ot
   expect(await clock.advanceUntil(Promise.all(slow), (80 / 8) * 400)).toBe(true);
 });
 
+test('lanes take turns at one place, also with those that begin anew for every request', async () => {
+  const clock = virtualClock();
+  const inPlace = places(1);
+  let order = '';
+  const request = (lane: string): Promise<void> => {
+    const task = (): Promise<void> => {
+      order += lane;
+      return clock.sleep(10);
+    };
+    return inPlace(lane, task, undefined);
+  };
+  const oneByOne = async (lane: string): Promise<void> => {
+    for (let count = 0; count < 5; count += 1) await request(lane).then(() => clock.sleep(1));
+  };
+  const all = [...Array.from({ length: 5 }, () => request('a')), oneByOne('b'), oneByOne('c')];
+  expect(await clock.advanceUntil(Promise.all(all), 1000)).toBe(true);
+  for (const lane of 'abc') expect(order.slice(0, 7).split(lane).length - 1).toBeGreaterThanOrEqual(2);
+});
+
 test('no more than so many run, each lane in order, and who gave up takes no place', async () => {
   const request = fc.record({
-    lane: fc.constantFrom('get', 'other'),
+    lane: fc.constantFrom('get', 'merge', 'other'),
     ms: fc.integer({ min: 1, max: 9 }),
     abortMs: fc.option(fc.nat(20)),
   });
@@ -23,7 +42,7 @@ test('no more than so many run, each lane in order, and who gave up takes no pla
     fc.asyncProperty(fc.integer({ min: 1, max: 4 }), fc.array(request), async (count, requests) => {
       const clock = virtualClock();
       const inPlace = places(count);
-      const begun = { get: [] as number[], other: [] as number[] };
+      const begun = { get: [] as number[], merge: [] as number[], other: [] as number[] };
       let running = 0;
       const all = requests.map(async ({ lane, ms, abortMs }, at) => {
         const abort = new AbortController();

@@ -23,13 +23,14 @@ export interface CloudOptions {
   readonly credentials?: CloudCredentials | (() => Promise<CloudCredentials>) | undefined;
   /** How often and how long a request is tried. */
   readonly retry?: RetryPolicy | undefined;
-  /** How long one attempt may take; 5,000 by default. */
+  /** How long an attempt waits for its answer, and for more of one that has fallen silent or trickles; 5,000 by default. */
   readonly requestTimeoutMs?: number | undefined;
   readonly clock?: Clock | undefined;
   readonly random?: Random | undefined;
 }
 
-const REQUEST_TIMEOUT_MS = 5000;
+/** The default of {@link CloudOptions.requestTimeoutMs}. */
+export const REQUEST_TIMEOUT_MS = 5000;
 const SOCKETS_MAX = 64;
 
 /** What the client of an SDK takes. */

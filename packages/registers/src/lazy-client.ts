@@ -5,8 +5,9 @@
  * the client is retired, and the next request makes one that looks for credentials again: a store recovers from
  * keys that expired or were rotated without being reopened.
  */
-import { type Renewable, renewable } from '@clortho/base';
+import { endTricklingAnswers, type Renewable, type RequestHandler, renewable } from '@clortho/base';
 import { refusesCredentials } from './aws-failure.ts';
+import { type CloudOptions, REQUEST_TIMEOUT_MS } from './cloud-options.ts';
 
 /** The SDK's module and a client of it. */
 export interface LoadedClient<Sdk, Client> {
@@ -17,9 +18,20 @@ export interface LoadedClient<Sdk, Client> {
 /** A client that is there when it is needed. */
 export type LazyClient<Sdk, Client> = Renewable<LoadedClient<Sdk, Client>>;
 
+interface SdkClient {
+  readonly config: { readonly requestHandler: RequestHandler };
+  destroy(): void;
+}
+
 /** Returns a client that `load` makes when it is first used. */
-export function lazyClient<Sdk, Client extends { destroy(): void }>(
+export function lazyClient<Sdk, Client extends SdkClient>(
+  { requestTimeoutMs = REQUEST_TIMEOUT_MS }: CloudOptions,
   load: () => Promise<LoadedClient<Sdk, Client>>,
 ): LazyClient<Sdk, Client> {
-  return renewable({ open: load, close: ({ client }) => client.destroy(), isSpent: refusesCredentials });
+  const open = async (): Promise<LoadedClient<Sdk, Client>> => {
+    const loaded = await load();
+    endTricklingAnswers(loaded.client.config.requestHandler, requestTimeoutMs);
+    return loaded;
+  };
+  return renewable({ open, close: ({ client }) => client.destroy(), isSpent: refusesCredentials });
 }

@@ -134,6 +134,7 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
     dynamoDbEndpoint: true,
     credentials: true,
     unquotedEtags: true,
+    concurrency: true,
     hedge: true,
   }),
   hedge: namesOf<HedgeOptions>({ quantile: true, delayMsMin: true }),

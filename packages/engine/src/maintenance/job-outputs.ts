@@ -15,6 +15,7 @@
  */
 import { ClorthoError, isClorthoError, limiter } from '@clortho/base';
 import { type FileEntry, fileWith, type ManifestContext, objectKey } from '@clortho/manifest';
+import { MERGE_LANE } from '../view/stored-files.ts';
 
 /** How many files are copied at a time: each is in memory as a whole. */
 const COPIES_MAX = 4;
@@ -95,7 +96,8 @@ export class JobOutputs {
     const id = ids.mint(floor);
     if (entry.content !== undefined) return fileWith(entry, { id });
     try {
-      await objects.put(objectKey(id), await objects.get(objectKey(entry.id), { signal }), { signal });
+      const bytes = await objects.get(objectKey(entry.id), { signal, lane: MERGE_LANE });
+      await objects.put(objectKey(id), bytes, { signal });
     } catch (error) {
       if (!isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw error;
       const problem = 'garbage collection overtook a merge, which takes longer than two of its passes';

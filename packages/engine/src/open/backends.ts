@@ -104,7 +104,12 @@ function openS3(
     ...(aws.unquotedEtags === undefined ? {} : { unquotedEtags: aws.unquotedEtags }),
   };
   const below = (folder: string): string => (prefix === '' ? folder : `${prefix}/${folder}`);
-  const objects = s3ObjectStore({ ...s3, prefix: below('objects/'), hedge: aws.hedge });
+  const objects = s3ObjectStore({
+    ...s3,
+    prefix: below('objects/'),
+    concurrency: aws.concurrency,
+    hedge: aws.hedge,
+  });
   if (table === undefined)
     return { objects, registers: s3RegisterStore({ ...s3, prefix: below('registers/') }) };
   const endpoint = aws.dynamoDbEndpoint === undefined ? {} : { endpoint: aws.dynamoDbEndpoint };

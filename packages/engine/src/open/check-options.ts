@@ -1,9 +1,8 @@
 /** Options that make no sense are refused before anything is opened: some would keep a thread busy for ever. */
 import { ClorthoError } from '@clortho/base';
-import type { HedgeOptions } from '@clortho/object-store';
 import { VALUE_BYTES_MAX } from '@clortho/sst';
 import { checkNames } from '../input/known-options.ts';
-import type { FamilyOptions, OpenOptions, Tuning } from '../options.ts';
+import type { AwsOptions, FamilyOptions, OpenOptions, Tuning } from '../options.ts';
 
 /** Of these there must be some; of all others none may mean something. */
 const ABOVE_ZERO: ReadonlySet<string> = new Set<keyof Tuning>([
@@ -29,7 +28,7 @@ export function checkOptions({ tuning, ...options }: OpenOptions): void {
     const own = options[name];
     if (own !== undefined) checkNames(own, name);
   }
-  if (options.aws?.hedge !== undefined) checkHedge(options.aws.hedge);
+  if (options.aws !== undefined) checkAws(options.aws);
   if (options.diskCache !== undefined) checkDiskCache(options.diskCache);
   for (const family of Object.values(options.families ?? {})) checkFamilyOptions(family);
   for (const name of ['create', 'compaction', 'readOnly'] as const) {
@@ -76,7 +75,12 @@ function checkDiskCache({ directory, bytesMax = 0 }: NonNullable<OpenOptions['di
     );
 }
 
-function checkHedge(hedge: HedgeOptions): void {
+function checkAws({ concurrency = 1, hedge = {} }: AwsOptions): void {
+  if (!Number.isSafeInteger(concurrency) || concurrency < 1)
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `a count is an integer from one: aws.concurrency=${concurrency}`,
+    );
   checkNames(hedge, 'hedge');
   const { quantile = 0, delayMsMin = 0 } = hedge;
   check('aws.hedge.delayMsMin', delayMsMin, false);

@@ -56,6 +56,9 @@ export interface MergeRead {
   readonly isShared: boolean;
 }
 
+/** Where the gets of merges wait: not behind those of readers, for writers wait for merges. */
+export const MERGE_LANE = 'merge';
+
 /** How long pages that wait to be written keep a store from being closed. */
 const SETTLE_MS_MAX = 10_000;
 /** Half of the connections that there are to S3 by default. */
@@ -132,7 +135,11 @@ export class StoredFiles {
     await this.#leaving.get(file.id);
     const found = await this.#context.disk?.get(this.#cached(file), offset, length);
     if (found !== undefined) return { bytes: found, isNear: true, isShared: true };
-    return { bytes: await this.#get(file.id, offset, length, signal), isNear: false, isShared: false };
+    return {
+      bytes: await this.#get(file.id, offset, length, signal, MERGE_LANE),
+      isNear: false,
+      isShared: false,
+    };
   }
 
   /** Puts a file that was just written on disk, when there is time. Returns whether it does: then `bytes` must not change any more. */
@@ -213,13 +220,19 @@ export class StoredFiles {
     return { name: `${this.#context.store}/${objectKey(id)}`, bytes };
   }
 
-  async #get(id: string, offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array> {
+  async #get(
+    id: string,
+    offset: number,
+    length: number,
+    signal?: AbortSignal,
+    lane?: string,
+  ): Promise<Uint8Array> {
     // The object store may be the caller's, and stay open.
     if (this.#close.signal.aborted) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
     const { objects } = this.#context;
     let cause: unknown;
     try {
-      const bytes = await objects.get(objectKey(id), { offset, length, signal });
+      const bytes = await objects.get(objectKey(id), { offset, length, signal, lane });
       if (bytes.length === length) return bytes;
     } catch (error) {
       if (isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw new VanishedFile(id, error);

@@ -8,6 +8,15 @@ import { ClorthoError, isBytes, throwIfAborted } from '@clortho/base';
 import { checkKey, checkPrefix } from '../key.ts';
 import type { ObjectCounters, ObjectEntry, ObjectStore } from '../object-store.ts';
 
+/** The options of a get, checked and complete. */
+export interface BackendGet {
+  readonly offset: number;
+  /** `Infinity` for the rest of the blob. */
+  readonly length: number;
+  readonly lane: string;
+  readonly signal: AbortSignal | undefined;
+}
+
 /** The part of a store that differs between backends. Arguments are checked; counters are the backend's to raise. */
 export interface ObjectBackend {
   readonly name: string;
@@ -17,8 +26,7 @@ export interface ObjectBackend {
   /** See {@link ObjectStore.isLocal}. */
   readonly isLocal: boolean;
   put(key: string, bytes: Uint8Array, ifAbsent: boolean, signal: AbortSignal | undefined): Promise<void>;
-  /** `length` is `Infinity` for the rest of the blob. */
-  get(key: string, offset: number, length: number, signal: AbortSignal | undefined): Promise<Uint8Array>;
+  get(key: string, get: BackendGet): Promise<Uint8Array>;
   head(key: string, signal: AbortSignal | undefined): Promise<ObjectEntry | undefined>;
   /** `keys` is not empty. */
   delete(keys: readonly string[], signal: AbortSignal | undefined): Promise<void>;
@@ -58,7 +66,7 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
       checkKey(key);
       const offset = checkCount('offset', options?.offset ?? 0);
       const length = options?.length === undefined ? Infinity : checkCount('length', options.length);
-      return backend.get(key, offset, length, options?.signal);
+      return backend.get(key, { offset, length, lane: options?.lane ?? '', signal: options?.signal });
     },
     async head(key, options) {
       enter(options?.signal);

@@ -1,19 +1,23 @@
 /**
- * The places for requests that are under way, and two lanes that lead to them: a commit must not wait behind thousands of reads.
+ * The places for requests that are under way, and the lanes that lead to them: a commit must not wait behind thousands of reads.
  *
- *     get     ▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒ ─┐
- *                                 ├─► places
- *     other                    ▒ ─┘
+ *     gets              ▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒ ─┐
+ *     gets of "merge"                  ▒▒▒ ─┼─► places
+ *     all but gets                       ▒ ─┘
  *
  * Invariants:
- * - Either lane may have all places, and is in order of arrival.
- * - A place that becomes free goes to the lane that has fewer: where both are full each has half, however long its requests take.
+ * - Any lane may have all places, and is in order of arrival.
+ * - A place that becomes free goes to the lane that has the fewest: full lanes have equal shares, however long their requests take.
+ *   Lanes that have equally many take turns.
  * - Nobody waits while a place is free.
  */
 import { abortedError, addAbortListener, removeAbortListener, throwIfAborted } from '@clortho/base';
 
-/** Where a request waits. */
-export type Lane = 'get' | 'other';
+/** The lane of all requests but gets. */
+export const NO_GET: unique symbol = Symbol('no get');
+
+/** Where a request waits: gets in the lane that their caller has named. */
+export type Lane = string | typeof NO_GET;
 
 /** Runs `task` once it has a place; throws `CLORTHO_ABORTED` if `signal` aborts before. */
 export type InPlace = <T>(lane: Lane, task: () => Promise<T>, signal: AbortSignal | undefined) => Promise<T>;
@@ -21,7 +25,13 @@ export type InPlace = <T>(lane: Lane, task: () => Promise<T>, signal: AbortSigna
 /** The requests of a lane. */
 class Requests {
   placed = 0;
-  readonly #waiting = new Set<() => void>();
+  /** When it began, or last gave up a place. */
+  turn: number;
+  readonly waiting = new Set<() => void>();
+
+  constructor(turn: number) {
+    this.turn = turn;
+  }
 
   /** Resolves once it has a place. */
   wait(signal: AbortSignal | undefined): Promise<void> {
@@ -31,40 +41,64 @@ class Requests {
         resolve();
       };
       const onAbort = (): void => {
-        this.#waiting.delete(admit);
+        this.waiting.delete(admit);
         reject(abortedError(signal));
       };
-      this.#waiting.add(admit);
+      this.waiting.add(admit);
       addAbortListener(signal, onAbort);
     });
   }
 
-  /** Gives a place to the first that waits; `false` if none does. */
-  admit(): boolean {
-    const [first] = this.#waiting;
-    if (first === undefined) return false;
-    this.#waiting.delete(first);
+  /** Gives a place to the first that waits. */
+  admit(): void {
+    const [first] = this.waiting;
+    if (first === undefined) return;
+    this.waiting.delete(first);
     this.placed += 1;
     first();
-    return true;
   }
 }
 
 /** Returns the way to so many places, at least one. */
 export function places(count: number): InPlace {
-  const [gets, others] = [new Requests(), new Requests()];
+  /** Those that have requests. */
+  const lanes = new Map<Lane, Requests>();
+  let free = Math.max(1, count);
+  let turns = 0;
+  const handOn = (): void => {
+    const next = neediest(lanes.values());
+    if (next === undefined) free += 1;
+    else next.admit();
+  };
   return async (lane, task, signal) => {
     throwIfAborted(signal);
-    const [own, rival] = lane === 'get' ? [gets, others] : [others, gets];
-    const isFree = own.placed + rival.placed < Math.max(1, count);
-    if (isFree) own.placed += 1;
-    await (isFree ? undefined : own.wait(signal));
+    const own = lanes.get(lane) ?? new Requests(++turns);
+    lanes.set(lane, own);
+    const isFree = free > 0;
+    if (isFree) {
+      free -= 1;
+      own.placed += 1;
+    }
     try {
-      return await task();
+      await (isFree ? undefined : own.wait(signal));
+      try {
+        return await task();
+      } finally {
+        own.placed -= 1;
+        own.turn = ++turns;
+        handOn();
+      }
     } finally {
-      own.placed -= 1;
-      const [first, second] = own.placed < rival.placed ? [own, rival] : [rival, own];
-      if (!first.admit()) second.admit();
+      if (own.placed + own.waiting.size === 0 && lanes.get(lane) === own) lanes.delete(lane);
     }
   };
+}
+
+function neediest(lanes: Iterable<Requests>): Requests | undefined {
+  let best: Requests | undefined;
+  for (const lane of lanes) {
+    if (lane.waiting.size === 0) continue;
+    if (best === undefined || (lane.placed - best.placed || lane.turn - best.turn) < 0) best = lane;
+  }
+  return best;
 }

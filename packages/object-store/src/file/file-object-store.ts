@@ -18,7 +18,7 @@ import {
   throwIfAborted,
 } from '@clortho/base';
 import { absentError, presentError, rangeEnd, storeOver, zeroCounters } from '../backend/object-backend.ts';
-import { places } from '../backend/places.ts';
+import { NO_GET, places } from '../backend/places.ts';
 import type { ObjectEntry, ObjectStore } from '../object-store.ts';
 import { blobPath } from './blob-path.ts';
 import { blobTree } from './blob-tree.ts';
@@ -63,7 +63,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
   /** Runs `task` in a place, and turns what it throws into a Clortho error. */
   const run = <T>(path: string, signal: AbortSignal | undefined, task: () => Promise<T>): Promise<T> =>
     inPlace(
-      'other',
+      NO_GET,
       async () => {
         try {
           return await task();
@@ -126,14 +126,14 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
         }
       });
     },
-    async get(key, offset, length, signal) {
+    async get(key, { offset, length, lane, signal }) {
       const endOf = (size: number): number => rangeEnd(key, size, offset, length);
       const read = (): Promise<Uint8Array> => {
         counters.gets += 1;
         return openFiles.read(key, { offset, endOf, isPart: length !== Infinity });
       };
       try {
-        const bytes = await inPlace('get', read, signal);
+        const bytes = await inPlace(lane, read, signal);
         counters.bytesGot += bytes.length;
         return bytes;
       } catch (error) {

@@ -47,7 +47,7 @@ export function memoryObjectStore(options: MemoryObjectStoreOptions = {}): Objec
         blobs.set(key, copy);
       });
     },
-    get: (key, offset, length, signal) =>
+    get: (key, { offset, length, signal }) =>
       step(signal, () => {
         counters.gets += 1;
         const blob = blobs.get(key);

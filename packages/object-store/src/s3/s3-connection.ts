@@ -14,6 +14,7 @@ import type * as Sdk from '@aws-sdk/client-s3';
 import {
   abortedError,
   type Clock,
+  endTricklingAnswers,
   isError,
   type RetryVerdict,
   renewable,
@@ -24,7 +25,7 @@ import {
   throwIfAborted,
   withEither,
 } from '@clortho/base';
-import { type Lane, places } from '../backend/places.ts';
+import { type Lane, NO_GET, places } from '../backend/places.ts';
 import { type CleanUps, cleanUps } from './clean-ups.ts';
 import { type S3Place, s3Error } from './s3-error.ts';
 import { isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
@@ -98,7 +99,7 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
     async request<T>(
       signal: AbortSignal | undefined,
       attempt: (attempt: S3Attempt) => Promise<T>,
-      lane: Lane = 'other',
+      lane: Lane = NO_GET,
     ) {
       const requestOptions = sendOptions(signal);
       let unreachable = 0;
@@ -180,6 +181,7 @@ async function openClient(
     },
   });
   allowSlowUploads(client.config.requestHandler, requestTimeoutMs);
+  endTricklingAnswers(client.config.requestHandler, requestTimeoutMs);
   return { client, sdk };
 }
 

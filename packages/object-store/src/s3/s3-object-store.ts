@@ -43,7 +43,7 @@ export function s3ObjectStore(options: S3ObjectStoreOptions): ObjectStore {
       if (write === undefined || !large) return putWhole(connection, write, counters, key, bytes, signal);
       return putMultipart(connection, reads, write, counters, bytes, signal);
     },
-    get: (key, offset, length, signal) => reads.get(key, offset, length, signal),
+    get: (key, get) => reads.get(key, get),
     head: async (key, signal) => {
       const found = await reads.head(key, signal);
       return found && { key, bytes: found.bytes };

@@ -31,8 +31,8 @@ export interface S3ObjectStoreOptions {
   /** The most requests, and sockets, at once; 64 by default. */
   readonly concurrency?: number | undefined;
   /**
-   * How long a request may wait for its answer, and a socket stay silent; 30,000 by default. Large uploads may take longer, as
-   * long as they move.
+   * How long a request may wait for its answer, and a socket stay silent; 30,000 by default. Large bodies may take longer, as
+   * long as they move: those of answers by 500 bytes a second.
    */
   readonly requestTimeoutMs?: number | undefined;
   /** How failed requests are repeated; {@link S3_RETRY_DEFAULT} by default. */

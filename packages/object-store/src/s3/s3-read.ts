@@ -2,7 +2,8 @@
 import type { Readable } from 'node:stream';
 import type { GetObjectCommandOutput } from '@aws-sdk/client-s3';
 import { ClorthoError } from '@clortho/base';
-import { absentError, rangeEnd } from '../backend/object-backend.ts';
+import { absentError, type BackendGet, rangeEnd } from '../backend/object-backend.ts';
+import { NO_GET } from '../backend/places.ts';
 import { isKey } from '../key.ts';
 import type { ObjectCounters, ObjectEntry } from '../object-store.ts';
 import type { FirstRequest, Hedge, HedgedSend } from './hedge.ts';
@@ -17,7 +18,7 @@ export interface S3Head {
 
 /** Reads of one bucket. */
 export interface S3Reads {
-  get(key: string, offset: number, length: number, signal: AbortSignal | undefined): Promise<Uint8Array>;
+  get(key: string, get: BackendGet): Promise<Uint8Array>;
   head(key: string, signal: AbortSignal | undefined): Promise<S3Head | undefined>;
   list(prefix: string, after: string, signal: AbortSignal | undefined): AsyncGenerator<ObjectEntry>;
 }
@@ -61,7 +62,7 @@ export function s3Reads(
       }
     });
 
-  const get: S3Reads['get'] = async (key, offset, length, signal) => {
+  const get: S3Reads['get'] = async (key, { offset, length, lane, signal }) => {
     const whole = offset === 0 && length === Infinity;
     const Range = whole ? {} : { Range: `bytes=${offset}-${length === Infinity ? '' : offset + length - 1}` };
     const attempt = async (
@@ -89,9 +90,9 @@ export function s3Reads(
     };
     // A second request does not wait behind the GETs that came after the first.
     const send: HedgedSend<Uint8Array | undefined> = (stop, first) =>
-      connection.request(stop, (tools) => attempt(tools, first), first === undefined ? 'other' : 'get');
+      connection.request(stop, (tools) => attempt(tools, first), first === undefined ? NO_GET : lane);
     const hedged = (): Promise<Uint8Array | undefined> =>
-      hedge?.run(signal, send, length) ?? connection.request(signal, attempt, 'get');
+      hedge?.run(signal, send, length) ?? connection.request(signal, attempt, lane);
     const found = length === 0 ? undefined : await hedged();
     if (found !== undefined) {
       counters.bytesGot += found.length;

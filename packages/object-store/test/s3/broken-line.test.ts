@@ -82,6 +82,20 @@ test('a large upload may take longer than the time-out, as long as something mov
   expect((await direct.head('k'))?.bytes).toBe(300_000);
 });
 
+test('a download may take longer than the time-out, as long as it moves', async () => {
+  const { store: direct, options } = await testBucket();
+  await direct.put('k', new Uint8Array(20_000));
+  const store = await storeBehind({ ...options, requestTimeoutMs: 500 }, async (answer, client) => {
+    for (let at = 0; at < answer.length; at += 500) {
+      client.write(answer.subarray(at, at + 500));
+      await systemClock.sleep(40);
+    }
+    return '';
+  });
+  expect(await store.get('k', { offset: 1, length: 19_999 })).toHaveLength(19_999);
+  expect(store.counters.gets).toBe(1);
+});
+
 test('a part has the time that it takes on 2 Mbit/s beside three others, and moves in pieces', async () => {
   const body = Uint8Array.from({ length: 8 * 2 ** 20 }, (_, at) => at % 251);
   const pieces: Uint8Array[] = [];

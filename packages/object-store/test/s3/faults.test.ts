@@ -117,6 +117,24 @@ test('a body that falls silent is fetched again', async () => {
   expect(await store.get('k')).toEqual(bytesOf('some text'));
 });
 
+test('a body that trickles is fetched again', async () => {
+  const { server, store } = await testBucket({ requestTimeoutMs: 500 });
+  const bytes = new Uint8Array(100_000).fill(7);
+  await store.put('k', bytes);
+  failFirst(server, 'GetObject', [{ kind: 'trickleBody' }, undefined, { kind: 'trickleBody' }]);
+  expect(Buffer.compare(await store.get('k'), bytes)).toBe(0);
+  expect(await store.get('k', { offset: 1, length: 50_000 })).toHaveLength(50_000);
+  expect(server.counters.operations.GetObject).toBe(4);
+});
+
+test('a listing that trickles is asked for again', async () => {
+  const { server, store } = await testBucket({ requestTimeoutMs: 500 });
+  await store.put('k', bytesOf('v'));
+  failFirst(server, 'ListObjectsV2', [{ kind: 'trickleBody' }]);
+  expect(await keysOf(store)).toEqual(['k']);
+  expect(store.counters.lists).toBe(2);
+});
+
 test('a server that does not answer in time is asked again', async () => {
   const { server, store } = await testBucket({ requestTimeoutMs: 200 });
   failFirst(server, 'PutObject', [{ kind: 'delay', delayMs: 600 }]);

@@ -25,6 +25,15 @@ test.each(['GetObject', 'PutObject'])(
   },
 );
 
+test('a get of a lane does not wait behind the others', async () => {
+  const { store } = await testBucket({ concurrency: 2 });
+  await store.put('k', bytesOf('v'));
+  const many = Array.from({ length: MANY }, () => store.get('k'));
+  await store.get('k', { lane: 'index' });
+  expect(store.counters.gets).toBeLessThan(MANY / 4);
+  await Promise.all(many);
+});
+
 test('a request that has waited long for a place is repeated like any other', async () => {
   const retry = { attemptsMax: 10, delayMs: 1, delayMsMax: 1, elapsedMsMax: 1000 };
   const { server, store, clock } = await testBucket({ concurrency: 1, retry });

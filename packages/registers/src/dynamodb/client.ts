@@ -9,7 +9,7 @@ export type DynamoDb = LazyClient<typeof Sdk, Sdk.DynamoDBClient>;
 
 /** Returns a client for `options` that is not loaded yet. */
 export function dynamoDbClient(options: DynamoDbRegisterOptions): DynamoDb {
-  return lazyClient(async () => {
+  return lazyClient(options, async () => {
     silenceSdkNotice();
     const sdk = await import('@aws-sdk/client-dynamodb');
     return { sdk, client: new sdk.DynamoDBClient(clientOptions(options)) };

@@ -205,6 +205,15 @@ describe('an answer that does not come', () => {
   );
 });
 
+it('an answer that trickles is read again', async () => {
+  await withStore({ requestTimeoutMs: 500 }, async (store) => {
+    const long = new Uint8Array(8000).fill(7);
+    await store.compareAndSwap([{ key: 'a', expect: 0, value: long }]);
+    strike('GetItem', { kind: 'trickleBody' });
+    expect((await store.read(['a']))[0]?.value).toEqual(long);
+  });
+});
+
 describe('credentials', () => {
   const good = (): CloudCredentials => ({
     accessKeyId: server.accessKeyId,

@@ -40,7 +40,9 @@ export type DynamoDbFault =
   /** Does the work, then sends half of the answer and resets the connection. */
   | { readonly kind: 'truncateBody' }
   /** Does the work, then sends half of the answer and falls silent. */
-  | { readonly kind: 'stallBody' };
+  | { readonly kind: 'stallBody' }
+  /** Does the work, then sends fifty bytes of the answer a second. */
+  | { readonly kind: 'trickleBody' };
 
 /** The hook of a running server; set and unset it at any time. */
 export interface DynamoDbFaults {

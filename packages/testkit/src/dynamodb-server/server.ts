@@ -6,8 +6,10 @@
  * - It listens on 127.0.0.1 only.
  * - An operation takes effect in one turn of the event loop: operations are serial.
  */
+
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { type Clock, ClorthoError, checksum, type Random, systemClock, systemRandom } from '@clortho/base';
+import { trickle } from '../trickle.ts';
 import type { Database, Operation } from './database.ts';
 import {
   canceledFor,
@@ -232,6 +234,10 @@ function send(response: ServerResponse, status: number, output: JsonObject, faul
     'content-length': body.length,
     'x-amz-crc32': checksum(body),
   });
+  if (fault?.kind === 'trickleBody') {
+    trickle(response, body);
+    return;
+  }
   if (fault?.kind !== 'truncateBody' && fault?.kind !== 'stallBody') {
     response.end(body);
     return;

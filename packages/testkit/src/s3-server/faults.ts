@@ -34,6 +34,8 @@ export type S3Fault =
   | { readonly kind: 'truncateBody' }
   /** Does the work, then sends half of the body and falls silent. */
   | { readonly kind: 'stallBody' }
+  /** Does the work, then sends fifty bytes of the body a second. */
+  | { readonly kind: 'trickleBody' }
   /** Does the work, then flips a bit in the middle of the body; headers tell of the body as it was. */
   | { readonly kind: 'corruptBody' };
 

@@ -10,9 +10,11 @@
  * - It listens on 127.0.0.1 only.
  * - A request takes effect in one synchronous step, or not at all.
  */
+
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Clock, type Random, systemClock, systemRandom } from '@clortho/base';
+import { trickle } from '../trickle.ts';
 import type { Buckets } from './buckets.ts';
 import type { S3Fault, S3Faults } from './faults.ts';
 import { PAGE_KEYS_MAX } from './listing.ts';
@@ -232,6 +234,10 @@ function send(
     corrupt[middle] = (corrupt[middle] ?? 0) ^ 1;
     response.end(corrupt);
     return corrupt.length;
+  }
+  if (fault?.kind === 'trickleBody') {
+    trickle(response, body);
+    return body.length;
   }
   const truncates = fault?.kind === 'truncateBody';
   if (!truncates && fault?.kind !== 'stallBody') {

@@ -1,0 +1,49 @@
+/**
+ * A bound on how slowly answers may come to a client of the AWS SDK. Its time-outs end with the headers, or wait for silence: a body
+ * that brings a byte now and then would keep its caller and its connection for good.
+ *
+ * Invariants:
+ * - A body may take any time, as long as it moves. No timer outlasts it.
+ */
+import type { IncomingMessage } from 'node:http';
+import { systemClock } from './clock.ts';
+
+/** What sends the requests of a client: `client.config.requestHandler`. */
+export interface RequestHandler {
+  handle(request: never, options?: never): Promise<{ readonly response: { readonly body?: unknown } }>;
+}
+
+/** What each of 64 answers gets of a line of 256 kbit/s. */
+const BYTES_PER_MS_MIN = 0.5;
+
+/** Lets the answers that `handler` gets fail with a `TimeoutError` if they come at less than 500 bytes a second for `timeoutMs`; never if that is 0. */
+export function endTricklingAnswers(handler: RequestHandler, timeoutMs: number): void {
+  if (timeoutMs <= 0) return;
+  const handle = handler.handle.bind(handler);
+  handler.handle = async (request, options) => {
+    const answer = await handle(request, options);
+    const body = answer.response.body as IncomingMessage;
+    if (!body.complete && !body.destroyed)
+      watch(body, timeoutMs).catch((error: Error) => body.destroy(error));
+    return answer;
+  };
+}
+
+/** Rejects if the body trickles, or is closed. */
+async function watch(body: IncomingMessage, everyMs: number): Promise<void> {
+  const { socket } = body;
+  const closed = new AbortController();
+  body.once('close', () => closed.abort());
+  for (;;) {
+    const before = socket.bytesRead;
+    await systemClock.sleep(everyMs, closed.signal, { background: true });
+    // After a stop of the process timers come first, and then what has arrived meanwhile.
+    await systemClock.sleep(0);
+    if (body.complete) return;
+    const bytes = socket.bytesRead - before;
+    if (bytes >= everyMs * BYTES_PER_MS_MIN) continue;
+    throw Object.assign(new Error(`the answer trickles: bytes=${bytes} ms=${everyMs}`), {
+      name: 'TimeoutError',
+    });
+  }
+}
