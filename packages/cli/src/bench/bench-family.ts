@@ -3,11 +3,12 @@
  *
  * Invariants:
  * - Nothing outside of this family is written, and the family only if its first row is the bench's or it has no rows.
+ * - Rows are deleted only after all of them were seen to be the bench's.
  * - A load is noted when its last batch is durable: rows of a load that was cut short are loaded again.
  */
 import { ClorthoError, decodeUtf8 } from '@clortho/base';
-import type { FamilyHandle, FamilyOptions, Store } from '@clortho/engine';
-import { KEY_PREFIX } from './rows.ts';
+import type { FamilyOptions, Operation, Store } from '@clortho/engine';
+import { isKeyOfNumber, KEY_PREFIX } from './rows.ts';
 
 /** The name of the family. */
 export const BENCH_FAMILY = 'clortho-bench';
@@ -35,15 +36,15 @@ const NOTE_KEY = 'bench';
 const NOTE_FORMAT = 'clortho-bench 1';
 
 /**
- * Returns the family; one that is missing is created, or with `create: false` not found.
+ * Sees to it that the family is there; one that is missing is created, or with `create: false` not found.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if it belongs to somebody else, or the store has external time;
  *   `CLORTHO_NOT_FOUND`.
  */
-export async function openBenchFamily(
+export async function checkBenchFamily(
   store: Store,
   { create }: { readonly create: boolean },
-): Promise<FamilyHandle> {
+): Promise<void> {
   const { time, families } = await store.stats();
   if (time === 'external') {
     throw new ClorthoError(
@@ -52,27 +53,18 @@ export async function openBenchFamily(
     );
   }
   if (!families.some(({ name }) => name === BENCH_FAMILY)) {
-    if (create) return store.createFamily(BENCH_FAMILY, OPTIONS);
-    throw new ClorthoError('CLORTHO_NOT_FOUND', `the store has no rows of the bench: at=${store.name}`);
+    if (!create)
+      throw new ClorthoError('CLORTHO_NOT_FOUND', `the store has no rows of the bench: at=${store.name}`);
+    await store.createFamily(BENCH_FAMILY, OPTIONS);
   }
-  const family = store.family(BENCH_FAMILY);
-  for await (const { key, value } of family.scan({ limit: 1 })) {
-    if (isText(key, NOTE_KEY) && noteOf(value) !== undefined) break;
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `the family has rows that are not the bench's: family=${BENCH_FAMILY} at=${store.name}`,
-    );
+  for await (const { key, value } of store.family(BENCH_FAMILY).scan({ limit: 1 })) {
+    if (!isText(key, NOTE_KEY) || noteOf(value) === undefined) throw notOurs(store);
   }
-  return family;
 }
 
 /** Returns what is loaded, if it is what `spec` asks for and can be used. */
-export async function usableLoad(
-  family: FamilyHandle,
-  spec: LoadSpec,
-  nowMs: number,
-): Promise<LoadNote | undefined> {
-  const value = await family.get(NOTE_KEY);
+export async function usableLoad(store: Store, spec: LoadSpec, nowMs: number): Promise<LoadNote | undefined> {
+  const value = await store.get(NOTE_KEY, { family: BENCH_FAMILY, atLeast: 'latest' });
   const note = value && noteOf(value);
   if (note?.loadedAt === undefined || note.loadedAt < (nowMs - USABLE_MS) * 1000) return undefined;
   return note.entries === spec.entries && note.seed === spec.seed
@@ -80,20 +72,35 @@ export async function usableLoad(
     : undefined;
 }
 
-/** Removes all rows and notes that a load has begun, or with `loadedAt` only that it has ended. */
-export async function noteLoad(store: Store, spec: LoadSpec, loadedAt?: number): Promise<void> {
-  const value = JSON.stringify({ format: NOTE_FORMAT, ...spec, loadedAt });
-  const note = { type: 'put', key: NOTE_KEY, value, family: BENCH_FAMILY } as const;
-  await store.write(loadedAt === undefined ? [removal(KEY_PREFIX), note] : [note]);
+/** Removes all rows and notes that a load has begun. Throws `CLORTHO_INVALID` if a row is not the bench's. */
+export async function beginLoad(store: Store, spec: LoadSpec, signal: AbortSignal): Promise<void> {
+  await store.write([await removal(store, KEY_PREFIX, signal), noting(spec)]);
 }
 
-/** Removes all rows of the bench. The family stays, empty. */
-export async function removeRows(store: Store): Promise<void> {
-  await store.write([removal(NOTE_KEY)]);
+/** Notes that a load has ended. */
+export async function endLoad(store: Store, note: LoadNote): Promise<void> {
+  await store.write([noting(note)]);
 }
 
-function removal(start: string): { type: 'deleteRange'; start: string; end: string; family: string } {
+/** Removes all rows of the bench. The family stays, empty. Throws `CLORTHO_INVALID` if a row is not the bench's. */
+export async function removeRows(store: Store, signal: AbortSignal): Promise<void> {
+  await store.write([await removal(store, NOTE_KEY, signal)]);
+}
+
+function noting(note: LoadSpec | LoadNote): Operation {
+  const value = JSON.stringify({ format: NOTE_FORMAT, ...note });
+  return { type: 'put', key: NOTE_KEY, value, family: BENCH_FAMILY };
+}
+
+async function removal(store: Store, start: string, signal: AbortSignal): Promise<Operation> {
+  for await (const { key } of store.scan({ gt: NOTE_KEY, family: BENCH_FAMILY, signal }))
+    if (!isKeyOfNumber(key)) throw notOurs(store);
   return { type: 'deleteRange', start, end: `${KEY_PREFIX}~`, family: BENCH_FAMILY };
+}
+
+function notOurs({ name }: Store): ClorthoError {
+  const facts = `family=${BENCH_FAMILY} at=${name}`;
+  return new ClorthoError('CLORTHO_INVALID', `the family has rows that are not the bench's: ${facts}`);
 }
 
 function noteOf(value: Uint8Array): (Partial<LoadNote> & { readonly format: string }) | undefined {

@@ -12,10 +12,18 @@ export const KEY_BYTES = 16;
 /** The length of a value. */
 export const VALUE_BYTES = 100;
 const NOISE_BYTES = VALUE_BYTES / 2;
+const ZERO = '0'.charCodeAt(0);
 
 /** Returns the key of a number. */
 export function keyOf(number: number): Uint8Array {
   return encodeUtf8(KEY_PREFIX + String(number).padStart(KEY_BYTES - KEY_PREFIX.length, '0'));
+}
+
+/** Tells whether a key is that of a number. */
+export function isKeyOfNumber(key: Uint8Array): boolean {
+  const isAsIn = (byte: number, at: number): boolean =>
+    at < KEY_PREFIX.length ? byte === KEY_PREFIX.charCodeAt(at) : byte >= ZERO && byte <= ZERO + 9;
+  return key.length === KEY_BYTES && key.every(isAsIn);
 }
 
 /** Returns a value. */

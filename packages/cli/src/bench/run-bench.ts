@@ -3,11 +3,12 @@
  *
  * Invariants:
  * - Workloads take turns with compaction: each begins when the merges that the last one caused are done, or a minute later.
+ * - The store that has loaded the rows has them in memory: another one reads them.
  */
-import { type Clock, type LatencySummary, seededRandom } from '@clortho/base';
-import type { FamilyHandle, Store, StoreLocation } from '@clortho/engine';
+import { type Clock, ClorthoError, isClorthoError, type LatencySummary, seededRandom } from '@clortho/base';
+import type { Store, StoreLocation } from '@clortho/engine';
 import type { Progress, ProgressOptions } from '../output/progress.ts';
-import { noteLoad, usableLoad } from './bench-family.ts';
+import { BENCH_FAMILY, beginLoad, endLoad, usableLoad } from './bench-family.ts';
 import { bytesIn, dollarsOf, requestsIn, trafficBetween } from './requests.ts';
 import { type CallersOptions, type CallersResult, runCallers } from './run-callers.ts';
 import {
@@ -24,7 +25,9 @@ import {
 /** What to measure, and on what. */
 export interface BenchOptions {
   readonly store: Store;
-  readonly family: FamilyHandle;
+  /** Closes the store, and returns one with cold caches in its place. */
+  readonly reopen: () => Promise<Store>;
+  readonly signal: AbortSignal;
   readonly location: StoreLocation;
   readonly clock: Clock;
   readonly entries: number;
@@ -53,31 +56,53 @@ export interface WorkloadResult extends Pick<LatencySummary, 'p50Ms' | 'p99Ms' |
 }
 
 const REST_LOOK_MS = 20;
-const REST_LOOKS = 5;
+/** For how long nothing must have been merged. After writes it is longer: some merges begin when nobody has written for a second. */
+const CALM_MS = 100;
+const CALM_MS_AFTER_WRITES = 1500;
 const REST_MS_MAX = 60_000;
 
 /** See the module. */
 export async function runBench(options: BenchOptions): Promise<readonly WorkloadResult[]> {
-  const { family, clock, entries, seed, only } = options;
+  const timed = options.only.filter((name) => name !== 'load');
+  const found = options.only.includes('load') ? undefined : await timeOfLoad(options);
+  if (found !== undefined) return runAll(options, found, timed);
+  const { loadedAt, result } = await loadRows(options);
+  if (timed.length === 0) return [result];
+  await comeToRest(options, CALM_MS_AFTER_WRITES);
+  return [result, ...(await runAll({ ...options, store: await options.reopen() }, loadedAt, timed))];
+}
+
+async function timeOfLoad({ store, clock, entries, seed }: BenchOptions): Promise<number | undefined> {
+  return (await usableLoad(store, { entries, seed }, clock.now() / 1000))?.loadedAt;
+}
+
+async function runAll(
+  options: BenchOptions,
+  loadedAt: number,
+  names: readonly TimedName[],
+): Promise<readonly WorkloadResult[]> {
   const results: WorkloadResult[] = [];
-  const isLoadWanted = only.includes('load');
-  const found = isLoadWanted ? undefined : await usableLoad(family, { entries, seed }, clock.now() / 1000);
-  let loadedAt = found?.loadedAt;
-  if (loadedAt === undefined) {
-    const load = await loadRows(options);
-    loadedAt = load.loadedAt;
-    results.push(load.result);
+  let calmMs = CALM_MS;
+  try {
+    for (const name of names) {
+      await comeToRest(options, calmMs);
+      results.push(await runTimed(options, loadedAt, name));
+      calmMs = WORKLOADS[name].writes === true ? CALM_MS_AFTER_WRITES : CALM_MS;
+    }
+    return results;
+  } catch (cause) {
+    if (!isClorthoError(cause, 'CLORTHO_CORRUPT') || (await timeOfLoad(options)) === loadedAt) throw cause;
+    const problem = 'another bench has replaced or removed the rows meanwhile';
+    throw new ClorthoError('CLORTHO_CONFLICT', `${problem}: at=${options.store.name}`, { cause });
   }
-  for (const name of only) if (name !== 'load') results.push(await runTimed(options, loadedAt, name));
-  return results;
 }
 
 async function loadRows(
   options: BenchOptions,
 ): Promise<{ readonly loadedAt: number; readonly result: WorkloadResult }> {
-  const { store, clock, entries, seed } = options;
+  const { store, clock, entries, seed, signal } = options;
   const random = seededRandom(seed);
-  await noteLoad(store, { entries, seed });
+  await beginLoad(store, { entries, seed }, signal);
   let loadedAt = 0;
   const call = loading({ store, random, entries }, (timestamp) => {
     loadedAt = Math.max(loadedAt, timestamp);
@@ -89,20 +114,21 @@ async function loadRows(
     ms: Number.POSITIVE_INFINITY,
     callsMost: Math.ceil(entries / BATCH_ROWS),
     timedEvery: 1,
+    signal,
     onProgress: (calls: number) => progress.update(Math.min(entries, calls * BATCH_ROWS)),
   };
   const result = await measured(options, 'load', 'load', () =>
     runCallers(how, call).finally(() => progress.stop()),
   );
-  await noteLoad(store, { entries, seed }, loadedAt);
+  await endLoad(store, { entries, seed, loadedAt });
   return { loadedAt, result };
 }
 
 async function runTimed(options: BenchOptions, loadedAt: number, name: TimedName): Promise<WorkloadResult> {
-  const { store, family, clock, entries, seconds, seed, callers } = options;
+  const { store, clock, entries, seconds, seed, callers, signal } = options;
   const workload: Workload = WORKLOADS[name];
-  await comeToRest(store, clock);
-  const context: BenchContext = { store, family, random: seededRandom(seed), entries, loadedAt };
+  const family = store.family(BENCH_FAMILY);
+  const context: BenchContext = { store, family, random: seededRandom(seed), entries, loadedAt, signal };
   const call = workload.prepare(context);
   const totalMs = seconds * 1000;
   const progress = options.progress({ title: workload.title, unit: 'ms', total: totalMs });
@@ -111,6 +137,7 @@ async function runTimed(options: BenchOptions, loadedAt: number, name: TimedName
     callers: Math.min(callers, workload.callersMost ?? callers),
     ms: totalMs,
     timedEvery: workload.timedEvery ?? 1,
+    signal,
     onProgress: (_, ms) => progress.update(Math.min(totalMs, Math.round(ms))),
   };
   return measured(options, name, workload.title, () => runCallers(how, call).finally(() => progress.stop()));
@@ -144,11 +171,12 @@ async function measured(
   };
 }
 
-/** Waits until nothing is merged. */
-async function comeToRest(store: Store, clock: Clock): Promise<void> {
-  const end = clock.monotonic() + REST_MS_MAX;
-  for (let calm = 0; calm < REST_LOOKS && clock.monotonic() < end; calm += 1) {
-    if ((await store.stats()).compaction.running.length > 0) calm = 0;
-    await clock.sleep(REST_LOOK_MS);
+/** Waits until nothing has been merged for so long. */
+async function comeToRest({ store, clock, signal }: BenchOptions, calmMs: number): Promise<void> {
+  const began = clock.monotonic();
+  let busyAt = began;
+  while (clock.monotonic() < Math.min(busyAt + calmMs, began + REST_MS_MAX)) {
+    if ((await store.stats()).compaction.running.length > 0) busyAt = clock.monotonic();
+    await clock.sleep(REST_LOOK_MS, signal);
   }
 }

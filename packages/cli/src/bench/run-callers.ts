@@ -5,7 +5,7 @@
  * - Every caller has ended when this does, also after a failure: then with the first error.
  * - Answers from memory never let the event loop turn, so callers pause for a turn now and then, as a server would.
  */
-import { type Clock, LatencyHistogram } from '@clortho/base';
+import { type Clock, LatencyHistogram, throwIfAborted } from '@clortho/base';
 
 /** Makes the call of a number and returns how many rows it was about. */
 export type Call = (number: number) => number | Promise<number>;
@@ -19,6 +19,7 @@ export interface CallersOptions {
   readonly callsMost?: number | undefined;
   /** One call of so many is timed, and tells how far all are. */
   readonly timedEvery: number;
+  readonly signal?: AbortSignal | undefined;
   readonly onProgress: (calls: number, ms: number) => void;
 }
 
@@ -34,7 +35,15 @@ const TURN_MS = 2;
 
 /** Runs the callers. */
 export async function runCallers(
-  { clock, callers, ms, callsMost = Number.POSITIVE_INFINITY, timedEvery, onProgress }: CallersOptions,
+  {
+    clock,
+    callers,
+    ms,
+    callsMost = Number.POSITIVE_INFINITY,
+    timedEvery,
+    signal,
+    onProgress,
+  }: CallersOptions,
   call: Call,
 ): Promise<CallersResult> {
   const latencies = new LatencyHistogram();
@@ -47,6 +56,7 @@ export async function runCallers(
     pause = undefined;
   };
   const timed = async (number: number): Promise<void> => {
+    throwIfAborted(signal);
     const before = clock.monotonic();
     const found = await call(number);
     rows += found;

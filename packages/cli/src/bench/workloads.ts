@@ -18,6 +18,8 @@ export interface BenchContext {
   readonly entries: number;
   /** The timestamp of the last batch that was loaded. */
   readonly loadedAt: number;
+  /** For calls that take long. */
+  readonly signal: AbortSignal;
 }
 
 /** A workload. */
@@ -27,6 +29,7 @@ export interface Workload {
   readonly callersMost?: number;
   /** One call of so many is timed; every one by default. Looking at the clock takes longer than some answers. */
   readonly timedEvery?: number;
+  readonly writes?: boolean;
   readonly prepare: (context: BenchContext) => Call;
 }
 
@@ -93,10 +96,10 @@ export const WORKLOADS: Readonly<Record<TimedName, Workload>> = {
   scan: {
     title: 'scan of all',
     callersMost: 1,
-    prepare: ({ family, entries }) => {
+    prepare: ({ family, entries, signal }) => {
       return async () => {
         let rows = 0;
-        for await (const _ of family.scan({ prefix: KEY_PREFIX })) rows += 1;
+        for await (const _ of family.scan({ prefix: KEY_PREFIX, signal })) rows += 1;
         if (rows !== entries) throw wrong(`rows=${rows} expected=${entries}`);
         return rows;
       };
@@ -115,10 +118,10 @@ export const WORKLOADS: Readonly<Record<TimedName, Workload>> = {
       };
     },
   },
-  'ycsb-a': { title: 'YCSB A', prepare: (context) => ycsb(context, 0.5, update) },
-  'ycsb-b': { title: 'YCSB B', prepare: (context) => ycsb(context, 0.05, update) },
+  'ycsb-a': { title: 'YCSB A', writes: true, prepare: (context) => ycsb(context, 0.5, update) },
+  'ycsb-b': { title: 'YCSB B', writes: true, prepare: (context) => ycsb(context, 0.05, update) },
   'ycsb-c': { title: 'YCSB C', prepare: (context) => ycsb(context, 0, update) },
-  'ycsb-f': { title: 'YCSB F', prepare: (context) => ycsb(context, 0.5, readThenUpdate) },
+  'ycsb-f': { title: 'YCSB F', writes: true, prepare: (context) => ycsb(context, 0.5, readThenUpdate) },
   'as-of': {
     title: 'get asOf',
     prepare: ({ family, random, entries, loadedAt: asOf }) => {

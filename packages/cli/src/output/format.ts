@@ -43,6 +43,7 @@ export function formatLatency(ms: number): string {
 
 /** Returns dollars with the digits that small bills need: `$0.1234`. */
 export function formatDollars(dollars: number): string {
+  if (dollars > 0 && dollars < 0.00005) return '<$0.0001';
   return `$${dollars.toFixed(dollars >= 100 ? 2 : 4)}`;
 }
 

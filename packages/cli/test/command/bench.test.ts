@@ -1,6 +1,6 @@
 import { createBucket } from '@clortho/object-store';
 import { startS3Server } from '@clortho/testkit';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { WorkloadResult } from '../../src/bench/run-bench.ts';
 import { WORKLOAD_NAMES } from '../../src/bench/workloads.ts';
 import { clortho, jsonOf, withDirectory } from '../cli.ts';
@@ -45,7 +45,7 @@ test(
   60_000,
 );
 
-test('shows a table, what it writes, and how to remove that', async () => {
+test('shows a table, and what it writes', async () => {
   const { code, out, error } = await call([
     'bench',
     'memory:bench-table',
@@ -57,7 +57,7 @@ test('shows a table, what it writes, and how to remove that', async () => {
   expect(error).toContain(
     'Creates the store memory:bench-table, and writes 1,200 rows (135.9 KiB) and their updates to the family clortho-bench.\n',
   );
-  expect(error).toContain("clortho bench 'memory:bench-table' --remove");
+  expect(error).not.toContain('--remove');
   const lines = out.trimEnd().split('\n');
   expect(lines[0]).toBe(lines[0]?.trimEnd());
   expect(lines[0]?.split(/ {2,}/)).toEqual([
@@ -123,6 +123,40 @@ test("leaves alone what is not the bench's", () =>
     expect((await call(['stats', '--url', external])).out).not.toContain('clortho-bench');
   }));
 
+test.for(['customer/1', 'user/alice', 'user00000000000x', 'user0000000000001'])(
+  "deletes nothing beside a row %s among the bench's",
+  (key) =>
+    withDirectory(async (directory) => {
+      const url = `file:${directory}`;
+      const inFamily = ['--url', url, '--family', 'clortho-bench'];
+      await call(['bench', url, '--only', 'load', ...SMALL]);
+      await call(['put', key, 'mine', ...inFamily]);
+      for (const parameters of [['--yes', '--only', 'load', ...SMALL], ['--remove']])
+        expect((await call(['bench', url, ...parameters])).error).toContain("rows that are not the bench's");
+      expect((await call(['get', key, ...inFamily])).out).toContain('mine');
+    }),
+);
+
+test('the first reads after a load find nothing in memory', () =>
+  withDirectory(async (directory) => {
+    const called = await call(['bench', `file:${directory}`, '--json', '--only', 'scan', ...SMALL]);
+    const [, scan] = (jsonOf(called) as Report).workloads;
+    expect(scan!.ops * scan!.bytesPerOp).toBeGreaterThan(1200 * 50);
+  }));
+
+test('a bench whose rows another one removes does not call the store corrupt', () =>
+  withDirectory(async (directory) => {
+    const url = `file:${directory}`;
+    await call(['bench', url, '--only', 'load', ...SMALL]);
+    const rowsOf = async (): Promise<string> =>
+      (await call(['scan', '--hex', '--url', url, '--family', 'clortho-bench'])).out;
+    const loaded = await rowsOf();
+    const reading = call(['bench', url, '--yes', '--only', 'ycsb-a', ...SMALL, '--seconds', '20']);
+    await vi.waitFor(async () => expect(await rowsOf()).not.toBe(loaded), { timeout: 20_000 });
+    await call(['bench', url, '--remove']);
+    expect((await reading).error).toMatch(/another bench has replaced or removed .*CLORTHO_CONFLICT/);
+  }));
+
 test('there is nothing to remove where there is nothing', () =>
   withDirectory(async (directory) => {
     const url = `file:${directory}/store`;
@@ -133,7 +167,8 @@ test('there is nothing to remove where there is nothing', () =>
 
 test.for([
   [['--only', 'get,put'], 'expected some of load, get, peek'],
-  [['--seconds', '0'], 'expected a number up to 3600'],
+  [['--seconds', '0'], 'expected a number above 0 and up to 3600'],
+  [['--callers', '5000000000'], 'expected a whole number from 1 to 100000'],
   [['--entries', '0'], 'expected a whole number of 1 or more'],
   [['--url', 'memory:other'], 'which store?'],
 ] as const)('%j is a usage error', async ([parameters, problem]) => {
@@ -153,11 +188,12 @@ test('on S3 it estimates prices, and says what they stand on', async () => {
       AWS_SECRET_ACCESS_KEY: secretAccessKey,
     };
     await createBucket({ bucket: 'bucket', region, endpoint, credentials: { accessKeyId, secretAccessKey } });
-    const only = ['--only', 'load,ycsb-a'];
+    const only = ['--only', 'load,get,ycsb-a'];
     const { code, out, error } = await clortho(['bench', 's3://bucket/bench', ...only, ...SMALL], {
       environment,
     });
     expect({ code, error }).toMatchObject({ code: 0 });
+    expect(error).toContain("clortho bench 's3://bucket/bench' --remove");
     expect(out).toContain('$/million ops');
     expect(out).toContain('as listed on 2024-11-01');
     // A batch is at least a PUT of objects and one of registers.

@@ -43,6 +43,7 @@ test('commands that take long end by a signal with its code, and leave nothing h
       ['compact'],
       ['gc'],
       ['truncate', '1'],
+      ['bench', '--yes', '--json'],
     ]) {
       const listeners = process.listenerCount('SIGTERM');
       const ended = await interrupted([...parameters, '--url', url]);
