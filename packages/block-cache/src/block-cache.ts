@@ -20,7 +20,7 @@
  */
 import { abortedError, ClorthoError, Flight } from '@clortho/base';
 import { Doorkeeper } from './doorkeeper.ts';
-import { s3Fifo } from './s3-fifo.ts';
+import { invalidKey, s3Fifo } from './s3-fifo.ts';
 
 /** Of keys that were not admitted, this many for each cached value are remembered. More let in what is not read again; fewer are slow to follow a change. */
 const DOOR_SHARE = 1 / 2;
@@ -78,7 +78,7 @@ export interface BlockCache<V> {
    * all who wait for it have.
    *
    * @throws whatever `load` throws, in every call that shares it; `CLORTHO_ABORTED`; `CLORTHO_INVALID` if the key is not a safe
-   *   integer or the value's weight not a positive one.
+   *   integer, the value is `undefined` or its weight not a positive integer.
    */
   load(key: number, load: Loader<V>, signal?: AbortSignal): Promise<V>;
   /**
@@ -128,11 +128,15 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
   let misses = 0;
   let loads = 0;
 
-  const startLoad = (key: number, load: Loader<V>, mayLeave: boolean): Flight<V> => {
+  const startLoad = (key: number, load: Loader<V>, signal: AbortSignal | undefined): Promise<V> => {
+    if (!Number.isSafeInteger(key)) return Promise.reject(invalidKey(key));
+    let begin = (): void => undefined;
     // Whoever removes the flight from the map (delete, set, clear, a load in its place) disowns it.
     const land = (): boolean => flights.get(key) === flight && flights.delete(key);
-    const flight: Flight<V> = new Flight(mayLeave, (signal) =>
-      call(load, signal).then(
+    const flight: Flight<V> = new Flight(signal !== undefined, (wanted) =>
+      new Promise<V>((resolve, reject) => {
+        begin = () => void call(load, wanted).then(resolve, reject);
+      }).then(
         (value) => {
           if (land()) resident.set(key, value, weigh(value));
           return value;
@@ -145,7 +149,10 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
     );
     flights.set(key, flight);
     loads += 1;
-    return flight;
+    const joined = flight.join(signal);
+    // Last, for the loader may use the cache.
+    begin();
+    return joined;
   };
 
   return {
@@ -169,9 +176,7 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
         return Promise.resolve(value);
       }
       const flight = flights.get(key);
-      return (flight?.isAbandoned === false ? flight : startLoad(key, load, signal !== undefined)).join(
-        signal,
-      );
+      return flight?.isAbandoned === false ? flight.join(signal) : startLoad(key, load, signal);
     },
     set(key, value) {
       resident.set(key, value, weigh(value));

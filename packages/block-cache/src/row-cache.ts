@@ -157,7 +157,7 @@ export class RowCache {
   /**
    * Takes in a copy of a row: the truth from `since` to `until`, with a mark of the caller's, an unsigned 32-bit number. It takes
    * the place of what is known of the key, which goes in any case; a row that is too large is left out. With an end before the start, the
-   * truth is that there is no such row.
+   * truth is that there is no such row. `valueBytes` may be {@link bytes} itself, and no other view of that memory.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` unless `space` is an unsigned 32-bit number.
    */
@@ -187,13 +187,16 @@ export class RowCache {
       fits && known >= 0 && entryBytes(this.#words[known / 4 + SIZES] as number) === entryBytes(sizes);
     if (known >= 0 && !stays) this.#clearSlot(low, known);
     if (!fits) return;
+    // To make room moves rows.
+    const own = valueBytes === this.#bytes && !isAbsent ? valueBytes.slice(valueStart, valueEnd) : undefined;
     const place = stays ? known : this.#append(space, key, low, high, sizes);
     const word = place >>> 2;
     this.#doubles[place >>> 3] = since;
     this.#doubles[(place >>> 3) + 1] = until;
     this.#words[word + SIZES] = sizes | ((this.#words[word + SIZES] as number) & FOUND);
     this.#words[word + MARK] = mark;
-    if (!isAbsent) writeBytes(this.#bytes, valueStartOf(place, sizes), valueBytes, valueStart, valueEnd);
+    if (own !== undefined) this.#bytes.set(own, valueStartOf(place, sizes));
+    else if (!isAbsent) writeBytes(this.#bytes, valueStartOf(place, sizes), valueBytes, valueStart, valueEnd);
     this.#inserted += 1;
   }
 

@@ -50,6 +50,11 @@ export interface S3Fifo<V> {
   clear(): void;
 }
 
+/** Returns the error for what is no key. */
+export function invalidKey(key: number): ClorthoError {
+  return new ClorthoError('CLORTHO_INVALID', `a key is a safe integer: key=${key}`);
+}
+
 /** Returns an empty cache of `bytesMax`, remembering at most `ghostEntriesMax` evicted keys. */
 export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined): S3Fifo<V> {
   const known = keyTable<Entry<V>>();
@@ -154,9 +159,9 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
       if (!Number.isSafeInteger(weight) || weight <= 0) {
         throw new ClorthoError('CLORTHO_INVALID', `a weight is a positive integer: weight=${weight}`);
       }
-      if (!Number.isSafeInteger(key)) {
-        throw new ClorthoError('CLORTHO_INVALID', `a key is a safe integer: key=${key}`);
-      }
+      if (!Number.isSafeInteger(key)) throw invalidKey(key);
+      if (value === undefined)
+        throw new ClorthoError('CLORTHO_INVALID', `a value is not undefined: key=${key}`);
       const previous = known.get(key);
       const queue = previous === undefined || previous.queue === small ? small : main;
       const uses = previous === undefined || previous.queue === ghosts ? 0 : previous.uses;
@@ -193,7 +198,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     },
     deleteRange(first, end) {
       // A file's key space is far wider than its blocks: walk whichever is shorter.
-      if (end - first < known.size() && end <= Number.MAX_SAFE_INTEGER) {
+      if (end - first < known.size() && Number.isSafeInteger(first) && end <= Number.MAX_SAFE_INTEGER) {
         for (let key = first; key < end; key += 1) this.delete(key);
         return;
       }

@@ -158,3 +158,41 @@ describe('budgets', () => {
     expect(await cache.load(1, async () => 'a')).toBe('a');
   });
 });
+
+describe('a loader that uses the cache at once', () => {
+  it('does not replace what it has set', async () => {
+    const cache = blockCache<string>({ bytesMax: 100, weigh: () => 1 });
+    const loaded = await cache.load(1, async () => {
+      cache.set(1, 'newer');
+      return 'older';
+    });
+    expect([loaded, cache.get(1)]).toEqual(['older', 'newer']);
+  });
+
+  it('shares its own load', async () => {
+    const cache = blockCache<string>({ bytesMax: 100, weigh: () => 1 });
+    let nested: Promise<string> | undefined;
+    await cache.load(1, async () => {
+      nested = cache.load(1, async () => 'second');
+      return 'first';
+    });
+    expect(await nested).toBe('first');
+  });
+});
+
+it('loads nothing for what is no key, and keeps nothing that is no value', async () => {
+  const cache = blockCache<string>({ bytesMax: 100, weigh: () => 1 });
+  const { load, calls } = gate();
+  await expect(cache.load(0.5, load)).rejects.toThrow('key=0.5');
+  expect(calls()).toBe(0);
+  await expect(cache.load(1, async () => undefined as never)).rejects.toThrow('a value is not undefined');
+  expect(cache.has(1)).toBe(false);
+});
+
+it('deletes the keys between bounds that are no keys', () => {
+  const cache = blockCache<string>({ bytesMax: 100, weigh: () => 1 });
+  for (let key = 0; key < 50; key += 1) cache.set(key, 'value');
+  cache.deleteRange(0.5, 2.5);
+  cache.deleteRange(-(2 ** 53) - 4, Number.MIN_SAFE_INTEGER + 2);
+  expect([0, 1, 2, 3].map((key) => cache.has(key))).toEqual([true, false, false, true]);
+});

@@ -42,6 +42,19 @@ describe('RowCache', () => {
     },
   );
 
+  it('takes a value that it has just found, although that makes room by moving it', () => {
+    const cache = new RowCache({ bytesMax: 20_000 });
+    for (let number = 0; number < 2000; number += 1) {
+      put(cache, 1, keyOf(number), { since: 1, until: 2, mark: 0, value: valueOf(40, number) });
+      const ages = Array.from({ length: 300 }, (_, age) => 300 - age);
+      const oldest = ages.map((age) => number - age).find((each) => each >= 0 && find(cache, 1, keyOf(each)));
+      if (oldest === undefined) continue;
+      const { bytes, valueStart, valueEnd } = cache;
+      cache.put(2, keyOf(oldest), hash.low, hash.high, 1, 2, 0, bytes, valueStart, valueEnd);
+      expect(find(cache, 2, keyOf(oldest))?.value).toEqual(valueOf(40, oldest));
+    }
+  });
+
   it('gives what was put last for a key and its space, or nothing', () => {
     const step = fc.record({
       kind: fc.constantFrom('put', 'put', 'find', 'find', 'extend', 'remove'),

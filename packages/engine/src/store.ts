@@ -21,7 +21,7 @@ import {
   withEither,
 } from '@clortho/base';
 import type { DiskCache } from '@clortho/block-cache';
-import { type ManifestContext, type ShardState, settledTimestamp } from '@clortho/manifest';
+import { type ManifestContext, settledTimestamp } from '@clortho/manifest';
 import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
 import { abortableUntilSent } from './abortable-until-sent.ts';
@@ -56,10 +56,10 @@ import { owned, ownedKeyBytes } from './input/bytes.ts';
 import { checkNames } from './input/known-options.ts';
 import { keyIntervalOf, ownedHistory, ownedRange, ownedScan } from './input/range.ts';
 import { commitTimestampOf, ownedTime } from './input/time.ts';
-import { changeShards } from './maintenance/change-shards.ts';
 import { GarbageCollector, type GcResult } from './maintenance/collect-garbage.ts';
 import { Compactor, type CompactResult } from './maintenance/compactor.ts';
 import { type SplitResult, splitShard } from './maintenance/split-shard.ts';
+import { TimeCloser } from './maintenance/time-closer.ts';
 import { type TruncateResult, truncateHistory } from './maintenance/truncate.ts';
 import type { Metrics } from './metrics/metrics.ts';
 import { ObservedReader } from './metrics/observed-reader.ts';
@@ -86,7 +86,7 @@ import type { VerifyOptions, VerifyReport } from './verify/verify-report.ts';
 import { verifyStore } from './verify/verify-store.ts';
 import { forgetDropped } from './view/forget-dropped.ts';
 import { Refresher } from './view/refresher.ts';
-import { type KeysRead, positionsOf, type StoreView } from './view/store-view.ts';
+import { type StoreView } from './view/store-view.ts';
 import { StoredFiles } from './view/stored-files.ts';
 import { Tables } from './view/tables.ts';
 import type { ViewKeeper } from './view/view-keeper.ts';
@@ -137,6 +137,7 @@ export class Store {
   readonly #readerContext: ReaderContext;
   #session: PinSession;
   readonly #held: HeldReader;
+  readonly #times: TimeCloser;
   readonly #compactor: Compactor;
   readonly #collector: GarbageCollector;
   readonly #stop = new AbortController();
@@ -185,6 +186,7 @@ export class Store {
     });
     this.#refresher = new Refresher(this.#clock, keeper, options);
     this.#held = new HeldReader(manifest.registers, this.#clock);
+    this.#times = new TimeCloser(manifest, keeper, options.readOnly === true);
     this.#session = this.#newSession();
     this.#readerContext = {
       tables: this.#tables,
@@ -197,11 +199,11 @@ export class Store {
       family: (name) => catalog.byName(name),
       source: {
         view: () => keeper.view,
-        atLeast: ({ atLeast, family }) =>
+        atLeast: ({ atLeast, family, signal }) =>
           atLeast === undefined || catalog.has(family)
-            ? keeper.atLeast(atLeast)
-            : this.#refreshFamilies().then(() => keeper.atLeast(atLeast)),
-        close: (timestamp, read) => this.#settle(timestamp, read),
+            ? keeper.atLeast(atLeast, signal)
+            : this.#refreshFamilies(signal).then(() => keeper.atLeast(atLeast, signal)),
+        close: (timestamp, read, signal) => this.#times.close(timestamp, read, signal),
         replace: async (lost) => {
           const view = await keeper.refresh();
           if (!isLive(view, lost.file)) return view;
@@ -406,7 +408,8 @@ export class Store {
   #takeSnapshot(session: PinSession, signal: AbortSignal): Promise<Snapshot> {
     const { manifest, metrics, keeper, options } = this.#parts;
     const { source: _, ...reader } = this.#readerContext;
-    const settle = options.readOnly === true ? undefined : (time: number) => this.#settle(time);
+    const settle =
+      options.readOnly === true ? undefined : (time: number) => this.#times.close(time, EVERYTHING);
     return Snapshot.take({ manifest, metrics, keeper, session, reader, settle }, signal);
   }
 
@@ -447,7 +450,7 @@ export class Store {
       const horizon = checkedAsOf(moment, view, record.time, this.#clock);
       // To close a time is a change, too.
       if (view.shards.some(({ head }) => horizon > settledTimestamp(head))) send();
-      await this.#settle(horizon);
+      await this.#times.close(horizon, EVERYTHING);
       const context = { manifest, keeper, held: this.#held, families: catalog.families };
       return truncateHistory(context, horizon, send);
     });
@@ -458,7 +461,7 @@ export class Store {
     this.#checkWritable();
     checkNames(options, 'call');
     return this.#untilClosed(options.signal, async (signal) => {
-      await abortable(this.#parts.keeper.refresh(), signal);
+      await this.#parts.keeper.refresh(signal);
       return this.#compactor.compactAll(signal);
     });
   }
@@ -576,6 +579,9 @@ export class Store {
         `the store was closed with work unfinished: at=${this.name} parts=${[...unfinished].join()} batches=${batches}`,
       );
     } finally {
+      // The handle may be kept for long.
+      this.#tables.clear();
+      this.#known.close();
       await this.#files.close(this.#clock);
       await backends.close();
     }
@@ -631,28 +637,9 @@ export class Store {
     return new PinSession(registers, this.#clock, random, ids.mint());
   }
 
-  /** Closes a time on the shards that are read, all by default, where it is not settled. */
-  async #settle(timestamp: number, read: KeysRead = EVERYTHING): ReturnType<typeof changeShards> {
-    const { manifest, keeper, options } = this.#parts;
-    const isOpenOn = ({ head }: ShardState): boolean => {
-      if (timestamp <= settledTimestamp(head)) return false;
-      return positionsOf(keeper.view, read).has(keeper.view.map.shards.indexOf(head.shard));
-    };
-    if (options.readOnly === true && keeper.view.shards.some(isOpenOn)) {
-      // A commit that this handle has not heard of may have closed it.
-      const view = await keeper.refresh();
-      if (!view.shards.some(isOpenOn)) return view;
-      throw new ClorthoError(
-        'CLORTHO_INVALID',
-        'a read-only handle reads up to the last commit, it cannot close a time',
-      );
-    }
-    return changeShards(manifest, keeper, (state) => (isOpenOn(state) ? { floor: timestamp } : undefined));
-  }
-
   /** Takes in families that others have created, now. */
-  #refreshFamilies(): Promise<void> {
-    return this.#untilClosed(undefined, (signal) => abortable(this.#parts.catalog.refresh(), signal));
+  #refreshFamilies(signal?: AbortSignal): Promise<void> {
+    return this.#untilClosed(signal, (either) => this.#parts.catalog.refresh(either));
   }
 
   /** Takes in families that others have created, once there is something in them. */

@@ -26,7 +26,7 @@ it('have the effect of the last one on every key, and later ones do not change w
       for (const [number, { type, ends }] of calls.entries()) {
         const [from, to] = [Math.min(...ends), Math.max(...ends)];
         if (type === 'deleteRange') {
-          writes.deleteRange(keyAt(from), keyAt(to));
+          writes.deleteRange(keyInterval(keyAt(from), keyAt(to)));
           model.fill(ABSENT, from, to);
         } else if (type === 'set') {
           const effect: Effect = { kind: 'value', value: Uint8Array.of(number) };
@@ -34,14 +34,15 @@ it('have the effect of the last one on every key, and later ones do not change w
           model[ends[0]] = effect;
         } else {
           const end = type === 'within' ? to : undefined;
-          const { keys, covers } = writes.within(
-            keyInterval(keyAt(from), end === undefined ? end : keyAt(end)),
-          );
+          const interval = keyInterval(keyAt(from), end === undefined ? end : keyAt(end));
+          const copy = writes.copy();
           const then = KEYS.map((key, at) => ({ key, effect: model[at] as Effect })).slice(from, end);
           checks.push(() => {
-            expect(keys).toMatchObject(then.filter(({ effect }) => effect.kind === 'value'));
+            const values = then.filter(({ effect }) => effect.kind === 'value');
+            expect([...copy.keysIn(interval, false)]).toMatchObject(values);
+            expect([...copy.keysIn(interval, true)]).toMatchObject(values.toReversed());
             for (const { key, effect } of then)
-              if (effect.kind !== 'value') expect(covers(key)).toBe(effect === ABSENT);
+              if (effect.kind !== 'value') expect(copy.covers(key)).toBe(effect === ABSENT);
           });
         }
         expect(KEYS.map((key) => writes.effectOn(key))).toEqual(model);
@@ -73,14 +74,19 @@ it('stay in order over many pages', () => {
           else model.delete(textOf(at));
         }
       }
+      const copy = ordered.copy();
+      ordered.set({ text: textOf(2000), call: -1 });
+      ordered.delete(textOf(100), textOf(1900));
       const all = [...model.keys()].sort().map((text) => ({ text, call: model.get(text) }));
-      expect(JSON.stringify(ordered.within('', undefined))).toBe(JSON.stringify(all));
+      expect(JSON.stringify([...copy.within('', '~', false)])).toBe(JSON.stringify(all));
+      expect(JSON.stringify([...copy.within('', '~', true)])).toBe(JSON.stringify(all.toReversed()));
       for (const [, from, count] of calls) {
         const [low, high] = [textOf(from), textOf(from + count)];
-        expect(ordered.within(low, high)).toHaveLength(
+        expect([...copy.within(low, high, false)]).toHaveLength(
           all.filter(({ text }) => text >= low && text < high).length,
         );
-        expect(ordered.floor(high)).toEqual(all.findLast(({ text }) => text <= high));
+        expect(copy.below(high)).toEqual(all.findLast(({ text }) => text < high));
+        expect(copy.floor(high)).toEqual(all.findLast(({ text }) => text <= high));
       }
     }),
   );

@@ -1,5 +1,13 @@
 /** What the backends in a cloud take from their callers alike. */
-import { type Clock, isError, type Random, type RetryPolicy, systemClock, systemRandom } from '@clortho/base';
+import {
+  type Clock,
+  type CredentialsOption,
+  credentialsOption,
+  type Random,
+  type RetryPolicy,
+  systemClock,
+  systemRandom,
+} from '@clortho/base';
 import { type AttemptContext, RETRY_DEFAULT } from './attempts.ts';
 
 /** An AWS access key. */
@@ -34,20 +42,11 @@ export const REQUEST_TIMEOUT_MS = 5000;
 const SOCKETS_MAX = 64;
 
 /** What the client of an SDK takes. */
-export interface ClientOptions {
+export interface ClientOptions extends CredentialsOption {
   readonly maxAttempts: 1;
   readonly requestHandler: object;
   readonly region?: string;
   readonly endpoint?: string;
-  readonly credentials?: SdkCredentials | (() => Promise<SdkCredentials>);
-}
-
-/** An access key as SDKs take it. */
-export interface SdkCredentials {
-  readonly accessKeyId: string;
-  readonly secretAccessKey: string;
-  readonly sessionToken?: string;
-  readonly expiration?: Date;
 }
 
 /** Returns what the client of an SDK takes for `options`. The SDK itself never retries: it would hide attempts. */
@@ -68,10 +67,7 @@ export function clientOptions(options: CloudOptions): ClientOptions {
     },
     ...(region !== undefined && { region }),
     ...(endpoint !== undefined && { endpoint }),
-    ...(credentials !== undefined && {
-      credentials:
-        typeof credentials === 'function' ? () => lookUp(credentials) : sdkCredentials(credentials),
-    }),
+    ...credentialsOption(credentials),
   };
 }
 
@@ -84,24 +80,4 @@ export function attemptContext(name: string, options: CloudOptions, closed: () =
 /** Silences the SDK's notice about Node 20, which this package supports; to be called before the SDK is loaded. */
 export function silenceSdkNotice(): void {
   process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] ??= 'true';
-}
-
-/** Calls the function of a caller; its failure gets the name that the SDK gives its own: nothing was sent. */
-async function lookUp(credentials: () => Promise<CloudCredentials>): Promise<SdkCredentials> {
-  try {
-    return sdkCredentials(await credentials());
-  } catch (cause) {
-    const reason = isError(cause) ? cause.message : String(cause);
-    throw Object.assign(new Error(reason, { cause }), { name: 'CredentialsProviderError' });
-  }
-}
-
-function sdkCredentials(credentials: CloudCredentials): SdkCredentials {
-  const { accessKeyId, secretAccessKey, sessionToken, expiration } = credentials;
-  return {
-    accessKeyId,
-    secretAccessKey,
-    ...(sessionToken !== undefined && { sessionToken }),
-    ...(expiration !== undefined && { expiration }),
-  };
 }

@@ -15,7 +15,15 @@
  * - The cache file stays within `bytesMax`, at every moment.
  * - Opening reads one block, whatever the size.
  */
-import { abortable, ClorthoError, concatBytes, copyBytes, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
+import {
+  abortable,
+  ClorthoError,
+  concatBytes,
+  copyBytes,
+  EMPTY_BYTES,
+  limiter,
+  throwIfAborted,
+} from '@clortho/base';
 import { type CachePages, type DiskCacheOptions, openPages } from './open-pages.ts';
 import { type CachedObject, type PageKey, type PageRange, pageKeys } from './page-key.ts';
 import { type FetchRange, pageLoader } from './page-loader.ts';
@@ -90,7 +98,7 @@ export interface DiskCache {
   ): Promise<Uint8Array | undefined>;
   /**
    * Returns what {@link DiskCache.get} does, fetching the pages that are missing and writing them to the cache in the
-   * background. Concurrent reads share fetches; those that are next to each other become one.
+   * background. Concurrent reads share fetches of pages; those that are next to each other become one.
    *
    * `fetch` is asked for ranges of whole pages, within the object, or for just the range if the cache would take none of them in.
    * `signal` ends the wait for fetches, and those that nobody else waits for.
@@ -111,7 +119,8 @@ export interface DiskCache {
   put(object: CachedObject, offset: number, bytes: Uint8Array): Promise<number>;
   /**
    * Fetches what is missing of a range, a few pages at a time, and resolves once it is written, to the number of bytes
-   * that were. Pushes out no page that was written or asked for since the cache was opened, and asks for none that finds no room.
+   * that were. Pushes out no page that was written or asked for since the cache was opened, and asks only for those that there is room for when
+   * their turn comes. Calls wait for each other where the queue would not hold what all of them fetch.
    *
    * @throws as {@link DiskCache.read} does; `CLORTHO_ABORTED`.
    */
@@ -152,14 +161,21 @@ function diskCache({
 }: CachePages): DiskCache {
   const writer = pageWriter(store, queueBytesMax);
   const loader = pageLoader(writer, pageBytes);
-  const warmPages = Math.max(1, Math.floor(Math.min(WARM_BYTES, queueBytesMax) / pageBytes));
+  const queuePages = Math.floor(queueBytesMax / pageBytes);
+  const warmPages = Math.max(1, Math.min(Math.floor(WARM_BYTES / pageBytes), queuePages));
+  const warming = limiter(Math.max(1, Math.floor(queuePages / warmPages)));
   let hits = 0;
   let misses = 0;
   let closed: Promise<void> | undefined;
 
-  const keysOf = (object: CachedObject, start: number, length: number): PageKey[] => {
+  const checkOpen = (): void => {
     if (closed !== undefined) throw new ClorthoError('CLORTHO_CLOSED', 'the disk cache is closed');
-    return pageKeys(object, start, start + length, pageBytes);
+  };
+
+  const keysOf = (object: CachedObject, start: number, length: number): PageKey[] => {
+    checkOpen();
+    const keys = pageKeys(object, start, start + length, pageBytes);
+    return length === 0 ? [] : keys;
   };
 
   const cut = (key: PageKey, offset: number, length: number): PageRange => {
@@ -179,6 +195,23 @@ function diskCache({
       if (part === undefined) misses += 1;
       else hits += 1;
     }
+  };
+
+  const warmStep = async (
+    keys: readonly PageKey[],
+    fetch: FetchRange,
+    signal: AbortSignal | undefined,
+  ): Promise<number> => {
+    const missing: PageKey[] = [];
+    for (const key of keys) {
+      if (key.length > queueBytesMax || writer.find(key) !== undefined) continue;
+      if (await store.hasRoomFor(key)) missing.push(key);
+    }
+    const flights = loader.load(missing, fetch, () => 'nothing', signal);
+    return keptBytes(missing, async (_, index) => {
+      await flights[index]?.payload;
+      return flights[index]?.isKept ?? false;
+    });
   };
 
   const close = async (): Promise<void> => {
@@ -233,15 +266,12 @@ function diskCache({
       let kept = 0;
       for (let first = 0; first < keys.length && access.canWrite(); first += warmPages) {
         throwIfAborted(signal);
-        const missing: PageKey[] = [];
-        for (const key of keys.slice(first, first + warmPages))
-          if (writer.find(key) === undefined && (await store.hasRoomFor(key))) missing.push(key);
-        const flights = loader.load(missing, fetch, () => 'nothing', signal);
-        kept += await keptBytes(missing, async (_, index) => {
-          await flights[index]?.payload;
-          return flights[index]?.isKept ?? false;
-        });
+        kept += await warming.run(
+          () => warmStep(keys.slice(first, first + warmPages), fetch, signal),
+          signal,
+        );
       }
+      checkOpen();
       return kept;
     },
     async delete(object) {

@@ -49,6 +49,8 @@ export interface CachePages {
   readonly onlyKnown: boolean;
 }
 
+const ADMISSIONS = ['second-miss', 'always'];
+
 /**
  * Opens the file, or tries to.
  *
@@ -78,6 +80,10 @@ export async function openPages(options: DiskCacheOptions): Promise<CachePages> 
       'CLORTHO_INVALID',
       `a page is whole chunks of ${CHUNK_BYTES}: pageBytes=${pageBytes}`,
     );
+  }
+  if (!ADMISSIONS.includes(admission)) {
+    const facts = `admission=${admission} choices=${ADMISSIONS.join(', ')}`;
+    throw new ClorthoError('CLORTHO_INVALID', `the option has no such choice: ${facts}`);
   }
   const settings = { pageBytes, bytesMax, queueBytesMax, onlyKnown: admission === 'second-miss' };
 

@@ -78,6 +78,7 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
   let bytesFetched = 0;
 
   const pass: PageLoader['pass'] = async (name, fetch, offset, length, signal) => {
+    throwIfAborted(signal);
     fetches += 1;
     const bytes = await fetch(offset, length, signal);
     if (bytes.length !== length) {

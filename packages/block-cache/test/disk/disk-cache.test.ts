@@ -28,6 +28,18 @@ describe('ranges', () => {
     expect(again.events).toEqual([]);
   });
 
+  it('are not fetched if they are empty, or nobody waits for them', async () => {
+    for (const pages of [0, 16]) {
+      const { cache } = await opened(pages);
+      const { fetch, asked } = fetchOf(object);
+      expect(await cache.get(object, 5, 0)).toHaveLength(0);
+      expect(await cache.read(object, 5, 0, fetch)).toHaveLength(0);
+      const aborted = cache.read(object, 5, 1, fetch, AbortSignal.abort());
+      await expect(aborted).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
+      expect(asked).toEqual([]);
+    }
+  });
+
   it('belong to the caller, also while they wait for the disk as what a fetch returned', async () => {
     const { cache } = await opened(16);
     const fetch = async (offset: number, length: number) => Buffer.from(bytesOf(object, offset, length));
@@ -167,6 +179,25 @@ describe('warming', () => {
     const { cache } = await opened(64, { queueBytesMax: 2 * PAGE });
     expect(await cache.warm(object, fetchOf(object).fetch)).toBe(object.bytes);
     expect(cache.stats().overflows).toBe(0);
+  });
+
+  it('fetches no more than can wait, however many calls there are, and nothing where nothing can', async () => {
+    const { cache } = await opened(64, { queueBytesMax: 2 * PAGE });
+    const objects = ['a', 'b', 'c', 'd'].map((name) => objectOf(name, 4 * PAGE));
+    const kept = await Promise.all(objects.map((each) => cache.warm(each, fetchOf(each).fetch)));
+    expect(kept).toEqual(objects.map(({ bytes }) => bytes));
+    const { cache: queueless } = await opened(64, { queueBytesMax: 0 });
+    expect(await queueless.warm(object, fetchOf(object).fetch)).toBe(0);
+    expect(queueless.stats().fetches).toBe(0);
+  });
+
+  it('does not pass for done when the cache is closed meanwhile', async () => {
+    const { cache } = await opened(16);
+    const warmed = cache.warm(object, async (offset, length) => {
+      await cache.close();
+      return bytesOf(object, offset, length);
+    });
+    await expect(warmed).rejects.toMatchObject({ code: 'CLORTHO_CLOSED' });
   });
 
   it('does not fetch what waits to be written', async () => {
@@ -379,4 +410,9 @@ describe('a cache that takes nothing in', () => {
     const read = cache.read(object, 0, 10, () => new Promise(() => undefined), AbortSignal.timeout(10));
     await expect(read).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
   });
+});
+
+it('refuses an admission that there is not', async () => {
+  const misspelt = opened(16, { admission: 'second_miss' as never });
+  await expect(misspelt).rejects.toThrow('admission=second_miss choices=second-miss, always');
 });

@@ -8,6 +8,7 @@ import { ClorthoError, limiter } from '@clortho/base';
 import type { RegisterStore } from '@clortho/registers';
 import type { CollectorDefinition } from '@clortho/sst';
 import type { FamilyOptions } from '../options.ts';
+import { SharedRounds } from '../shared-rounds.ts';
 import { bindFamily, checkCodecs, type Family, newFamilyRecord } from './family.ts';
 import {
   DEFAULT_FAMILY,
@@ -29,6 +30,7 @@ export class Catalog {
   readonly #options: Map<string, FamilyOptions>;
   readonly #binding = limiter(1);
   /** Side by side, all but one would lose their race, again and again. */
+  readonly #refreshes = new SharedRounds(async () => this.#takeIn((await this.#read()).record));
   readonly #creating = limiter(1);
   readonly #byName = new Map<string, Family>();
   readonly #byNumber = new Map<number, Family>();
@@ -115,8 +117,8 @@ export class Catalog {
   }
 
   /** Takes in families that other processes created. */
-  async refresh(): Promise<void> {
-    await this.#takeIn((await this.#read()).record);
+  refresh(signal?: AbortSignal): Promise<void> {
+    return this.#refreshes.ask(undefined, signal);
   }
 
   /** Returns `false` if the record changed meanwhile, or knew one of the families: all is to be looked at again. */

@@ -146,6 +146,8 @@ export class Committer {
     () => this.#round(),
   );
   #queue: Pending[] = [];
+  /** Batches that were given up since the queue was last rid of them. */
+  #aborts = 0;
   /** The last commit that was begun; never rejects. */
   #committing: Promise<void> = Promise.resolve();
   readonly #answers: Answers;
@@ -194,7 +196,14 @@ export class Committer {
       pending = own;
       this.#room.take(batch.bytes, signal, () => this.#admit(own))?.catch(reject);
     });
-    return abortable(committed, signal, () => pending?.isSent !== true);
+    return abortable(committed, signal, () => pending?.isSent !== true && this.#noteAbort());
+  }
+
+  /** What was given up leaves the queue before it is most of it, also while a commit hangs: a batch takes far more memory than its bytes. */
+  #noteAbort(): true {
+    this.#aborts += 1;
+    if (2 * this.#aborts > this.#queue.length) this.#dropAborted();
+    return true;
   }
 
   /** Waits until everything that was accepted is settled. */
@@ -306,6 +315,7 @@ export class Committer {
 
   /** Who has gone keeps neither places nor room from others. */
   #dropAborted(): void {
+    this.#aborts = 0;
     const aborted = this.#queue.filter(isAborted);
     if (aborted.length === 0) return;
     this.#queue = withoutAborted(this.#queue);

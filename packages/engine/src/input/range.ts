@@ -74,7 +74,7 @@ class OwnedScan implements ScanOptions {
     this.prune = options.prune;
     this.family = options.family;
     this.asOf = ownedTime(options.asOf);
-    this.atLeast = options.atLeast;
+    this.atLeast = ownedToken(options.atLeast);
     this.signal = options.signal;
   }
 }
@@ -89,7 +89,17 @@ export function ownedScan(options: ScanOptions): ScanOptions {
 /** Returns the options of a history, for a call that looks at them only later. */
 export function ownedHistory(options: HistoryOptions): HistoryOptions {
   checkNames(options, 'history');
-  return { ...options, from: ownedTime(options.from), to: ownedTime(options.to) };
+  return {
+    ...options,
+    from: ownedTime(options.from),
+    to: ownedTime(options.to),
+    atLeast: ownedToken(options.atLeast),
+  };
+}
+
+/** Returns how new a view has to be, for a call that looks at that only later. */
+export function ownedToken(token: ScanOptions['atLeast']): ScanOptions['atLeast'] {
+  return typeof token === 'object' && token !== null ? { ...token } : token;
 }
 
 function checkFlag(flag: boolean | undefined, name: string): void {

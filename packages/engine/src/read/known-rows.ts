@@ -58,7 +58,7 @@ interface Files {
 /** See the module. */
 export class KnownRows {
   readonly #tables: Tables;
-  readonly #rows: RowCache;
+  #rows: RowCache;
   readonly #hash: Hash64 = { low: 0, high: 0 };
   /** A power of two. */
   readonly #missedMax: number;
@@ -82,6 +82,11 @@ export class KnownRows {
   /** The counters of the cache. */
   get stats(): RowCacheStats {
     return this.#rows.stats();
+  }
+
+  /** Lets go of all rows, and keeps none from now on. */
+  close(): void {
+    this.#rows = new RowCache({ bytesMax: 0 });
   }
 
   /** Has the processor fetch what {@link writtenUpTo} looks at, while the caller waits for something else. */

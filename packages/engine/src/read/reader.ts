@@ -39,7 +39,7 @@ import type { Family } from '../catalog/family.ts';
 import { checkKeys, keyBytes } from '../input/bytes.ts';
 import { KeyList } from '../input/key-list.ts';
 import { checkReadNames } from '../input/known-options.ts';
-import { keyIntervalOf } from '../input/range.ts';
+import { keyIntervalOf, ownedToken } from '../input/range.ts';
 import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
 import { Pace } from '../pace.ts';
@@ -66,9 +66,9 @@ export interface ViewSource extends NewerViews {
   /** Returns the view that a call reads which asks for nothing else. */
   view(): StoreView;
   /** Returns a view in which `atLeast` holds; by then `family` is known, if it existed. */
-  atLeast(options: Pick<ReadOptions, 'atLeast' | 'family'>): Promise<StoreView>;
+  atLeast(options: Pick<ReadOptions, 'atLeast' | 'family' | 'signal'>): Promise<StoreView>;
   /** Returns a view in which `timestamp` is settled on every shard that is read. */
-  close(timestamp: number, read: KeysRead): Promise<StoreView>;
+  close(timestamp: number, read: KeysRead, signal: AbortSignal | undefined): Promise<StoreView>;
 }
 
 /** What memory has to say of a key: its value, that it has none, or nothing. */
@@ -502,7 +502,7 @@ export class Reader {
     const { source, turns } = this.#context;
     const { refreshed } = turns;
     if (refreshed !== undefined) await abortable(refreshed, options.signal);
-    const view = await abortable(source.atLeast(options), options.signal);
+    const view = await source.atLeast(options);
     // All who waited for one refresh go on at once.
     const turn = options.atLeast === undefined ? undefined : turns.queue(1);
     if (turn !== undefined) await abortable(turn, options.signal);
@@ -519,11 +519,11 @@ export class Reader {
     const { time, clock, source } = this.#context;
     let known = view;
     if (time === 'external' && isBeyond(known, options.asOf))
-      known = await abortable(source.atLeast({ atLeast: 'latest' }), options.signal);
+      known = await source.atLeast({ atLeast: 'latest', signal: options.signal });
     const timestamp = checkedAsOf(options.asOf, known, time, clock);
     const isSettled = isSettledIn(known, timestamp, read);
     return {
-      view: isSettled ? known : await abortable(source.close(timestamp, read), options.signal),
+      view: isSettled ? known : await source.close(timestamp, read, options.signal),
       timestamp,
     };
   }
@@ -553,7 +553,7 @@ function stepsOf(value: OwnBytes | undefined, { delta }: FamilyFiles): number {
 function ownedRead(options: ReadOptions): ReadOptions {
   if (options === NO_OPTIONS) return options;
   const { family, asOf, atLeast, signal } = options;
-  return { family, asOf: ownedTime(asOf), atLeast, signal };
+  return { family, asOf: ownedTime(asOf), atLeast: ownedToken(atLeast), signal };
 }
 
 /** Tells whether a view still lists a file. */

@@ -8,7 +8,7 @@
  * - Up to its timestamp every shard of the view is settled: reads as of then agree with those of the store, for ever, but for what
  *   the limits of a log have removed from that.
  */
-import { abortable, ClorthoError, throwIfAborted } from '@clortho/base';
+import { ClorthoError, throwIfAborted } from '@clortho/base';
 import {
   encodeHead,
   encodePinObject,
@@ -54,7 +54,7 @@ export class Snapshot {
     const { manifest, keeper, session, settle } = context;
     const { view, pin } = await session.pin(async () => {
       throwIfAborted(signal);
-      const known = await abortable(keeper.refresh(), signal);
+      const known = await keeper.refresh(signal);
       // Not beyond now: a commit of a process whose clock runs ahead must not carry all shards along.
       const limit = context.reader.time === 'clock' ? context.reader.clock.now() : Number.MAX_SAFE_INTEGER;
       const newest = (await settle?.(Math.min(newestCommit(known), limit))) ?? known;
@@ -116,7 +116,7 @@ export class Snapshot {
   /** Reads a key; see {@link Store.get}. */
   async get(key: Bytes, options: Omit<ReadOptions, 'atLeast'> = {}): Promise<OwnBytes | undefined> {
     this.#check(undefined);
-    return this.#reader.get(key, options);
+    return this.#reader.get(key, ofSnapshot(options));
   }
 
   /** Reads several keys; see {@link Store.getMany}. */
@@ -125,17 +125,17 @@ export class Snapshot {
     options: Omit<ReadOptions, 'atLeast'> = {},
   ): Promise<(OwnBytes | undefined)[]> {
     this.#check(undefined);
-    return this.#reader.getMany(keys, options);
+    return this.#reader.getMany(keys, ofSnapshot(options));
   }
 
   /** Scans a range; see {@link Store.scan}. */
   scan(options: Omit<ScanOptions, 'atLeast'> = {}): Scan {
-    return this.#reader.scan(ownedScan(options), this.#check);
+    return this.#reader.scan(ownedScan(ofSnapshot(options)), this.#check);
   }
 
   /** Lists the versions of a key; see {@link Store.history}. */
   history(key: Bytes, options: Omit<HistoryOptions, 'atLeast'> = {}): AsyncGenerator<HistoryEntry> {
-    return this.#reader.history(owned(key), ownedHistory(options), this.#check);
+    return this.#reader.history(owned(key), ownedHistory(ofSnapshot(options)), this.#check);
   }
 
   /** Lets go of the pin. Idempotent. */
@@ -168,4 +168,10 @@ function settledEverywhere({ shards }: StoreView): number {
 /** Returns the id below which garbage collection deletes: the pin's object must not be born under it. */
 function gcFloorOf(view: StoreView): string {
   return view.shards.reduce((highest, { head }) => (head.gcFloor > highest ? head.gcFloor : highest), '');
+}
+
+/** Returns options that do not ask for a newer view, which a snapshot would not give. */
+function ofSnapshot<Options extends object>(options: Options): Options {
+  if ((options as ReadOptions | null)?.atLeast === undefined) return options;
+  throw new ClorthoError('CLORTHO_INVALID', 'a snapshot shows its own moment, and takes no atLeast');
 }

@@ -2,12 +2,11 @@
  * What the writes of a transaction make of the keys of one family.
  *
  *     keys       b     d           m         each with its effect
- *     deleted       [c ──── g)  [k ── p)     disjoint; the keys within were written later
- *
- * Keys are compared as text of one character per byte, which has their order.
+ *     deleted       [c ──── g)  [k ── p)     apart from each other; the keys within were written later
  */
 import type { KeyInterval } from '@clortho/base';
-import { type Entry, floorOf, Ordered } from './ordered.ts';
+import { keyOf, LAST_TEXT, textOf } from './key-text.ts';
+import { type Entry, Ordered } from './ordered.ts';
 
 /** What the writes so far make of a key. */
 export type Effect =
@@ -28,14 +27,6 @@ export interface WrittenKey extends Entry {
   readonly effect: Effect;
 }
 
-/** The writes so far to an interval: later ones do not change it. */
-export interface WritesWithin {
-  /** In ascending order. */
-  readonly keys: readonly WrittenKey[];
-  /** Tells whether a range that was deleted covers a key that is not among them. */
-  covers(key: Uint8Array): boolean;
-}
-
 /** The keys from `text` to before `end`. */
 interface Range extends Entry {
   readonly end: string;
@@ -43,23 +34,45 @@ interface Range extends Entry {
 
 /** See the module. */
 export class FamilyWrites {
-  readonly #keys = new Ordered<WrittenKey>();
-  readonly #deleted = new Ordered<Range>();
+  #keys = new Ordered<WrittenKey>();
+  #deleted = new Ordered<Range>();
+  #writes = 0;
+
+  /** Returns the writes so far: later ones do not change that. */
+  copy(): FamilyWrites {
+    const copy = new FamilyWrites();
+    copy.#keys = this.#keys.copy();
+    copy.#deleted = this.#deleted.copy();
+    copy.#writes = this.#writes;
+    return copy;
+  }
 
   /** Notes the effect on a key, which must not change any more. */
   set(key: Uint8Array, effect: Effect): void {
+    this.#writes += 1;
     this.#keys.set({ text: textOf(key), key, effect });
   }
 
-  /** Notes that `[start, end)` was deleted. */
-  deleteRange(start: Uint8Array, end: Uint8Array): void {
-    const [low, high] = [textOf(start), textOf(end)];
+  /** Notes that an interval was deleted. */
+  deleteRange(interval: KeyInterval): void {
+    this.#writes += 1;
+    const [low, high] = textsOf(interval);
     if (low >= high) return;
     this.#keys.delete(low, high);
     const [first, last] = [this.#deleted.floor(low), this.#deleted.floor(high)];
     const joined = { text: covers(first, low) ? first.text : low, end: covers(last, high) ? last.end : high };
+    const before = this.#deleted.below(joined.text);
+    if (before?.end === joined.text) joined.text = before.text;
     this.#deleted.delete(joined.text, joined.end);
     this.#deleted.set(joined);
+  }
+
+  /**
+   * Notes that a scan over `seen`, a copy, has found no row in an interval, which is as good as deleted then: the next one need not go through
+   * its deleted keys again. What the store has there must be among the reads of the transaction.
+   */
+  noteEmpty(interval: KeyInterval, seen: FamilyWrites): void {
+    if (seen.#writes === this.#writes) this.deleteRange(interval);
   }
 
   /** Returns what the writes make of a key. */
@@ -70,15 +83,27 @@ export class FamilyWrites {
     return covers(this.#deleted.floor(text), text) ? ABSENT : UNTOUCHED;
   }
 
-  /** Returns what was written to an interval so far. */
-  within({ start, end }: KeyInterval): WritesWithin {
-    const [low, high] = [textOf(start), end && textOf(end)];
-    const deleted = this.#deleted.within(this.#deleted.floor(low)?.text ?? low, high);
-    const isDeleted = (text: string): boolean => covers(floorOf(deleted, text), text);
-    return {
-      keys: this.#keys.within(low, high),
-      covers: (key) => deleted.length > 0 && isDeleted(textOf(key)),
-    };
+  /** Tells whether a key is in a range that was deleted. */
+  covers(key: Uint8Array): boolean {
+    if (this.#writes === 0) return false;
+    const text = textOf(key);
+    return covers(this.#deleted.floor(text), text);
+  }
+
+  /** Yields the keys of an interval that were written by themselves; nothing may be written meanwhile. */
+  keysIn(interval: KeyInterval, reverse: boolean): Generator<WrittenKey, undefined> {
+    return this.#keys.within(...textsOf(interval), reverse);
+  }
+
+  /** Returns an interval without what was deleted where a scan of it begins; `undefined` if that is all of it. */
+  undeleted(interval: KeyInterval, reverse: boolean): KeyInterval | undefined {
+    const [low, high] = textsOf(interval);
+    const range = reverse ? this.#deleted.below(high) : this.#deleted.floor(low);
+    if (range === undefined || (reverse ? range.end < high : range.end <= low)) return interval;
+    if (range.text <= low && range.end >= high) return undefined;
+    return reverse
+      ? { start: interval.start, end: keyOf(range.text) }
+      : { start: keyOf(range.end), end: interval.end };
   }
 }
 
@@ -87,6 +112,6 @@ function covers(range: Range | undefined, text: string): range is Range {
   return range !== undefined && text < range.end;
 }
 
-function textOf(key: Uint8Array): string {
-  return Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');
+function textsOf({ start, end }: KeyInterval): [low: string, high: string] {
+  return [textOf(start), end === undefined ? LAST_TEXT : textOf(end)];
 }

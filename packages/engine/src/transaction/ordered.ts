@@ -3,7 +3,9 @@
  *
  *     [ a c d ]  [ f k ]  [ m n p x ]
  *
- * Invariant: no page is empty, and no two entries have the same text.
+ * Invariants:
+ * - No page is empty, and no two entries have the same text.
+ * - A page that copies share is not changed: whoever wants to takes a copy of it.
  */
 
 /** What is ordered. */
@@ -16,7 +18,17 @@ const PAGE_ENTRIES_MAX = 512;
 
 /** See the module. */
 export class Ordered<T extends Entry> {
-  readonly #pages: T[][] = [];
+  #pages: T[][] = [];
+  /** The pages that are not shared. */
+  readonly #own = new Set<T[]>();
+
+  /** Returns a copy, which takes a step for every page. */
+  copy(): Ordered<T> {
+    const copy = new Ordered<T>();
+    copy.#pages = this.#pages.slice();
+    this.#own.clear();
+    return copy;
+  }
 
   /** Returns the last entry that is not above a text. */
   floor(text: string): T | undefined {
@@ -26,31 +38,46 @@ export class Ordered<T extends Entry> {
   /** Adds an entry, in the place of one with its text. */
   set(entry: T): void {
     const at = this.#pageOf(entry.text);
-    const page = this.#pages[at];
-    if (page === undefined) return void this.#pages.push([entry]);
+    if (this.#pages.length === 0) return void this.#pages.push([entry]);
+    const page = this.#ownPage(at);
     const place = countBelow(page, entry.text);
     page.splice(place, page[place]?.text === entry.text ? 1 : 0, entry);
     if (page.length > PAGE_ENTRIES_MAX) this.#pages.splice(at + 1, 0, page.splice(PAGE_ENTRIES_MAX / 2));
   }
 
-  /** Returns the entries in `[low, high)`, or from `low` on, in an array of their own. */
-  within(low: string, high: string | undefined): T[] {
-    const pages = this.#pages.slice(this.#pageOf(low), high === undefined ? high : this.#pageOf(high) + 1);
-    const entries: T[] = [];
-    for (const page of pages)
-      entries.push(...page.slice(countBelow(page, low), high === undefined ? high : countBelow(page, high)));
-    return entries;
+  /** Returns the last entry that is below a text. */
+  below(text: string): T | undefined {
+    const page = this.#pages[countWhile(this.#pages, (each) => (each[0] as T).text < text) - 1];
+    return page?.[countBelow(page, text) - 1];
+  }
+
+  /** Yields the entries in `[low, high)`; nothing may change meanwhile. */
+  *within(low: string, high: string, reverse: boolean): Generator<T, undefined> {
+    const pages = this.#pages.slice(this.#pageOf(low), this.#pageOf(high) + 1);
+    for (const page of reverse ? pages.reverse() : pages) {
+      const [from, to] = [countBelow(page, low), countBelow(page, high)];
+      for (let step = 0; step < to - from; step += 1) yield page[reverse ? to - 1 - step : from + step] as T;
+    }
   }
 
   /** Removes the entries in `[low, high)`; `low` is not above `high`. */
   delete(low: string, high: string): void {
     const first = this.#pageOf(low);
     for (let at = Math.min(this.#pageOf(high), this.#pages.length - 1); at >= first; at -= 1) {
-      const page = this.#pages[at] as T[];
+      const page = this.#ownPage(at);
       const from = countBelow(page, low);
       page.splice(from, countBelow(page, high) - from);
       if (page.length === 0) this.#pages.splice(at, 1);
     }
+  }
+
+  #ownPage(at: number): T[] {
+    const page = this.#pages[at] as T[];
+    if (this.#own.has(page)) return page;
+    const own = page.slice();
+    this.#pages[at] = own;
+    this.#own.add(own);
+    return own;
   }
 
   /** Returns the last page that does not begin above a text, or the first one. */
@@ -60,7 +87,7 @@ export class Ordered<T extends Entry> {
 }
 
 /** Returns the last of ascending entries that is not above a text. */
-export function floorOf<T extends Entry>(entries: readonly T[], text: string): T | undefined {
+function floorOf<T extends Entry>(entries: readonly T[], text: string): T | undefined {
   const count = countWhile(entries, (entry) => entry.text <= text);
   return count === 0 ? undefined : entries[count - 1];
 }

@@ -8,12 +8,12 @@
  * Invariants:
  * - Operations are kept as they were given, copied: the commit parses them again, against the shards of that moment.
  */
-import { ClorthoError, compareBytes, type KeyInterval } from '@clortho/base';
+import { ClorthoError, compareBytes } from '@clortho/base';
 import { mergeValues } from '@clortho/compaction';
 import type { Operation, OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { ownedKeyBytes, valueBytes } from '../input/bytes.ts';
-import { ABSENT, type Effect, FamilyWrites, UNTOUCHED, type WritesWithin } from './family-writes.ts';
+import { ABSENT, type Effect, FamilyWrites, UNTOUCHED } from './family-writes.ts';
 
 /** The write set of one attempt. */
 export class PendingWrites {
@@ -38,7 +38,7 @@ export class PendingWrites {
    */
   add(operation: Operation): void {
     const family = this.#familyOf(operation.family);
-    const writes = this.#writesOf(family);
+    const writes = this.of(family);
     switch (operation.type) {
       case 'put':
         return this.#set(writes, operation, {
@@ -60,7 +60,7 @@ export class PendingWrites {
         const end = ownedKeyBytes(operation.end, 'end');
         if (compareBytes(start, end) > 0)
           throw new ClorthoError('CLORTHO_INVALID', 'a range ends before it begins');
-        writes.deleteRange(start, end);
+        writes.deleteRange({ start, end });
         this.#operations.push({ ...operation, start, end });
         return;
       }
@@ -72,11 +72,6 @@ export class PendingWrites {
     return this.#families.get(family.record.number)?.effectOn(key) ?? UNTOUCHED;
   }
 
-  /** Returns what was written to an interval so far. */
-  within(family: Family, interval: KeyInterval): WritesWithin {
-    return this.#writesOf(family).within(interval);
-  }
-
   #set(writes: FamilyWrites, operation: Operation & { readonly type: 'put' | 'del' }, effect: Effect): void {
     const key = ownedKeyBytes(operation.key);
     writes.set(key, effect);
@@ -85,7 +80,8 @@ export class PendingWrites {
     else this.#operations.push({ type: 'del', key, family: operation.family });
   }
 
-  #writesOf(family: Family): FamilyWrites {
+  /** Returns what was written to a family. */
+  of(family: Family): FamilyWrites {
     const { number } = family.record;
     let writes = this.#families.get(number);
     if (writes === undefined) {

@@ -1,5 +1,5 @@
 /**
- * What a transaction has read: keys with the version that was visible, absent ones included, and ranges with their rows.
+ * What a transaction has read: keys with the version that was visible, absent ones included, and ranges with a digest of their rows.
  *
  * A read stands if the newest state shows the same version: then the transaction read, at its commit, what it read before.
  * Versions are told apart by their commit timestamps, of which a key never has the same one twice.
@@ -11,7 +11,7 @@
  */
 import {
   ClorthoError,
-  compareBytes,
+  copyBytes,
   eachInSteps,
   intersectIntervals,
   isEmptyInterval,
@@ -26,6 +26,7 @@ import { overlaps } from '../read/file-bounds.ts';
 import { GETS_IN_FLIGHT_MAX } from '../read/lookups.ts';
 import type { Reader } from '../read/reader.ts';
 import { editsSince, type StoreView, shardInterval, stateOfShard } from '../view/store-view.ts';
+import { RowDigest } from './row-digest.ts';
 
 interface PointRead {
   readonly family: Family;
@@ -38,7 +39,7 @@ interface PointRead {
 export class RangeRead {
   readonly family: Family;
   readonly reverse: boolean;
-  readonly rows: { readonly key: Uint8Array; readonly timestamp: number }[] = [];
+  readonly digest: RowDigest = new RowDigest();
   readonly #whole: KeyInterval;
   #interval: KeyInterval;
 
@@ -58,9 +59,9 @@ export class RangeRead {
   /** Notes the next row of the store. */
   row(key: Uint8Array, timestamp: number): void {
     const { start, end } = this.#whole;
-    const own = new Uint8Array(key); // The row is the caller's, and shares memory with its neighbours.
-    this.rows.push({ key: own, timestamp });
-    this.#interval = this.reverse ? { start: own, end } : { start, end: keySuccessor(own) };
+    this.digest.add(key, timestamp);
+    // The key is the caller's.
+    this.#interval = this.reverse ? { start: copyBytes(key), end } : { start, end: keySuccessor(key) };
   }
 
   /** Notes that there is no further row. */
@@ -170,16 +171,14 @@ async function validateRange(
   range: RangeRead,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const { rows, reverse, family, interval } = range;
-  let at = 0;
+  const { digest, reverse, family, interval } = range;
+  const found = new RowDigest();
   for await (const { key, timestamp } of reader.rowsIn(view, family, interval, { reverse, signal })) {
-    const known = rows[at];
-    if (known === undefined || known.timestamp !== timestamp || compareBytes(known.key, key) !== 0) {
-      throw conflict('a row of a range that was read');
-    }
-    at += 1;
+    found.add(key, timestamp);
+    if (found.rows > digest.rows) break;
   }
-  if (at < rows.length) throw conflict('a row of a range that was read is gone');
+  if (found.equals(digest)) return;
+  throw conflict(`a row of a range that was read${found.rows < digest.rows ? ' is gone' : ''}`);
 }
 
 function conflict(what: string): ClorthoError {

@@ -85,7 +85,7 @@ export async function runTransaction<T>(
       if (!conflicts.includes(error) || attempt >= attempts) throw error;
     }
     await clock.sleep(randomFraction(random) * Math.min(2 ** attempt, DELAY_MS_MAX), signal);
-    await abortable(keeper.refresh(), signal);
+    await keeper.refresh(signal);
   }
 }
 

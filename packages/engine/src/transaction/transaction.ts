@@ -5,7 +5,7 @@
  * - All reads see one cut across shards, and the transaction's own writes on top of it.
  * - Nothing of it is visible to others, or durable, before it commits.
  */
-import { ClorthoError, compareBytes, type KeyInterval, throwIfAborted } from '@clortho/base';
+import { ClorthoError, compareBytes, type KeyInterval, keySuccessor, throwIfAborted } from '@clortho/base';
 import type { Bytes, CallOptions, KeyRange, Operation, OwnBytes, ScanRow } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { checkKeys, ownedKeyBytes } from '../input/bytes.ts';
@@ -14,7 +14,7 @@ import { checkOrder, keyIntervalOf, ownedRange } from '../input/range.ts';
 import type { FoundVersion, Reader } from '../read/reader.ts';
 import type { ReadCheck } from '../read/scan.ts';
 import type { StoreView } from '../view/store-view.ts';
-import { ABSENT, type Effect, UNTOUCHED, type WritesWithin, type WrittenKey } from './family-writes.ts';
+import { ABSENT, type Effect, type FamilyWrites, UNTOUCHED, type WrittenKey } from './family-writes.ts';
 import { PendingWrites, valueAfter } from './pending-writes.ts';
 import { RangeRead, ReadSet } from './read-set.ts';
 
@@ -121,7 +121,7 @@ export class Transaction {
     checkOrder(options);
     const family = this.#familyOf(options.family);
     const interval = keyIntervalOf(ownedRange(options));
-    return this.#scan(family, interval, this.#writes.within(family, interval), options);
+    return this.#scan(family, interval, this.#writes.of(family).copy(), options);
   }
 
   /** Puts a value when the transaction commits. Throws `CLORTHO_INVALID`. */
@@ -167,59 +167,60 @@ export class Transaction {
   async *#scan(
     family: Family,
     interval: KeyInterval,
-    own: WritesWithin,
+    own: FamilyWrites,
     { reverse = false, limit = Number.POSITIVE_INFINITY, signal = this.#signal }: TransactionScanOptions,
   ): AsyncGenerator<ScanRow> {
-    const range = new RangeRead(family, interval, reverse);
-    this.#reads.addRange(range);
+    this.#check({ signal });
     let left = limit;
     if (left === 0) return;
-    for await (const row of this.#overlaid(family, interval, own, range, signal)) {
+    let isFirst = true;
+    let hasPassedAny = false;
+    for await (const row of this.#overlaid(family, interval, own, { reverse, signal })) {
+      hasPassedAny ||= row === undefined;
+      if (row === undefined) continue;
+      if (isFirst && hasPassedAny) this.#writes.of(family).noteEmpty(before(row.key, interval, reverse), own);
+      isFirst = false;
       left -= 1;
       yield row;
       this.#check({ signal });
       if (left <= 0) return;
     }
+    if (isFirst && hasPassedAny) this.#writes.of(family).noteEmpty(interval, own);
   }
 
-  /** Yields the rows of the store with the transaction's own writes in their places. */
+  /** Yields the rows of the store with the transaction's own writes in their places, and `undefined` for each key that these have deleted. */
   async *#overlaid(
     family: Family,
     interval: KeyInterval,
-    { keys: written, covers }: WritesWithin,
-    range: RangeRead,
-    signal: AbortSignal | undefined,
-  ): AsyncGenerator<ScanRow> {
-    const { reverse } = range;
-    const keys = reverse ? written.toReversed() : written;
-    let next = 0;
-    for await (const { key, value, timestamp } of this.#reader.rowsIn(this.#view, family, interval, {
-      reverse,
-      signal,
-    })) {
-      range.row(key, timestamp);
-      for (; next < keys.length; next += 1) {
-        const own = keys[next] as WrittenKey;
-        const order = reverse ? compareBytes(key, own.key) : compareBytes(own.key, key);
-        if (order >= 0) break;
-        yield* this.#ownRow(family, own);
+    own: FamilyWrites,
+    how: { readonly reverse: boolean; readonly signal: AbortSignal | undefined },
+  ): AsyncGenerator<ScanRow | undefined> {
+    const { reverse } = how;
+    const keys = own.keysIn(interval, reverse);
+    let next = keys.next().value;
+    const stored = own.undeleted(interval, reverse);
+    if (stored !== undefined) {
+      const range = new RangeRead(family, stored, reverse);
+      this.#reads.addRange(range);
+      for await (const { key, value, timestamp } of this.#reader.rowsIn(this.#view, family, stored, how)) {
+        range.row(key, timestamp);
+        for (; next !== undefined; next = keys.next().value) {
+          if ((reverse ? compareBytes(key, next.key) : compareBytes(next.key, key)) >= 0) break;
+          yield ownRow(family, next);
+        }
+        const written = next !== undefined && compareBytes(next.key, key) === 0 ? next : undefined;
+        if (written !== undefined) next = keys.next().value;
+        const effect = written?.effect ?? (own.covers(key) ? ABSENT : UNTOUCHED);
+        const shown = valueAfter(family, effect, value);
+        yield shown && {
+          key,
+          value: shown,
+          timestamp: effect.kind === 'untouched' ? timestamp : UNCOMMITTED,
+        };
       }
-      const own = keys[next];
-      const isOwn = own !== undefined && compareBytes(own.key, key) === 0;
-      if (isOwn) next += 1;
-      const effect = isOwn ? own.effect : covers(key) ? ABSENT : UNTOUCHED;
-      const shown = valueAfter(family, effect, value);
-      if (shown === undefined) continue;
-      yield { key, value: shown, timestamp: effect.kind === 'untouched' ? timestamp : UNCOMMITTED };
+      range.end();
     }
-    range.end();
-    for (; next < keys.length; next += 1) yield* this.#ownRow(family, keys[next] as WrittenKey);
-  }
-
-  /** Yields the row of a key that the store does not have. */
-  *#ownRow(family: Family, { key, effect }: WrittenKey): Generator<ScanRow> {
-    const value = valueAfter(family, effect, undefined);
-    if (value !== undefined) yield { key: new Uint8Array(key), value, timestamp: UNCOMMITTED };
+    for (; next !== undefined; next = keys.next().value) yield ownRow(family, next);
   }
 
   #check(options: CallOptions, call?: 'transactionRead' | 'transactionScan'): void {
@@ -228,6 +229,17 @@ export class Transaction {
     if (call !== undefined) throwIfAborted(this.#signal);
     if (this.#ended) throw new ClorthoError('CLORTHO_CLOSED', 'the transaction has ended');
   }
+}
+
+/** Returns the row of a key that the store does not have. */
+function ownRow(family: Family, { key, effect }: WrittenKey): ScanRow | undefined {
+  const value = valueAfter(family, effect, undefined);
+  return value && { key: new Uint8Array(key), value, timestamp: UNCOMMITTED };
+}
+
+/** Returns the part of an interval that a scan has passed when it comes to a key. */
+function before(key: Uint8Array, { start, end }: KeyInterval, reverse: boolean): KeyInterval {
+  return reverse ? { start: keySuccessor(key), end } : { start, end: key };
 }
 
 /** Tells whether own writes leave nothing of what the store has of a key. */

@@ -114,6 +114,12 @@ export class HashIndex {
     return true;
   }
 
+  /** Lets go of the table. */
+  clear(): void {
+    this.places.free();
+    this.places = new RowPlaces(0);
+  }
+
   #tick(): number {
     return (this.#foundBytes / this.#tickBytes) & TICK;
   }
@@ -136,8 +142,7 @@ export class HashIndex {
     this.#patience = hasPaid ? PATIENCE_MIN : Math.min(PATIENCE_MAX, 4 * this.#patience);
     this.#hitsBefore = this.#hits;
     this.#searches = 0;
-    this.places.free();
-    this.places = new RowPlaces(0);
+    this.clear();
   }
 }
 

@@ -266,6 +266,13 @@ export class Tables {
     }
   }
 
+  /** Lets go of all that is in memory; the disk keeps what it has. */
+  clear(): void {
+    this.index.clear();
+    this.#blocks.clear();
+    this.#open.clear();
+  }
+
   /**
    * A read of an older view may open a file again that was forgotten. Forgets those that are not open any more, whenever the files that are
    * known have doubled; `listed` returns the ids of the newest view.

@@ -27,6 +27,7 @@ import {
 } from '@clortho/manifest';
 import type { Register } from '@clortho/registers';
 import type { CommitToken } from '../api.ts';
+import { SharedRounds } from '../shared-rounds.ts';
 import { outrun, RESTARTS_MAX } from './restarts.ts';
 import { joinStates, type StoreView, stateOfShard } from './store-view.ts';
 
@@ -57,8 +58,8 @@ export class ViewKeeper {
   #view: StoreView;
   #readAtMs: number;
   #wentBack: WentBack | undefined;
-  #running: Promise<StoreView> | undefined;
-  #waiting: Promise<StoreView> | undefined;
+  /** Never two at a time: the older one could end last. */
+  readonly #refreshes = new SharedRounds(() => this.#read());
 
   /** Reads the first view. */
   static async open(
@@ -136,15 +137,8 @@ export class ViewKeeper {
   }
 
   /** Returns a view at least as new as the registers were when this was called. */
-  async refresh(): Promise<StoreView> {
-    // One that waits has not begun to read. Never two at a time: the older one could end last.
-    if (this.#waiting !== undefined) return this.#waiting;
-    if (this.#running === undefined) return this.#start();
-    this.#waiting = this.#running.then(
-      () => this.#startWaiting(),
-      () => this.#startWaiting(),
-    );
-    return this.#waiting;
+  refresh(signal?: AbortSignal): Promise<StoreView> {
+    return this.#refreshes.ask(undefined, signal);
   }
 
   /**
@@ -152,24 +146,12 @@ export class ViewKeeper {
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if the token is of another store.
    */
-  async atLeast(token: CommitToken | 'latest' | undefined): Promise<StoreView> {
+  async atLeast(token: CommitToken | 'latest' | undefined, signal?: AbortSignal): Promise<StoreView> {
     if (token === undefined) return this.#view;
     if (token !== 'latest' && contains(this.#view, token)) return this.#view;
-    const view = await this.refresh();
+    const view = await this.refresh(signal);
     if (token === 'latest' || contains(view, token)) return view;
     throw new ClorthoError('CLORTHO_INVALID', 'the commit token belongs to another store');
-  }
-
-  #startWaiting(): Promise<StoreView> {
-    this.#waiting = undefined;
-    return this.#start();
-  }
-
-  #start(): Promise<StoreView> {
-    this.#running = this.#read().finally(() => {
-      this.#running = undefined;
-    });
-    return this.#running;
   }
 
   async #read(): Promise<StoreView> {

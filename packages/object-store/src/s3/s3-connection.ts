@@ -14,6 +14,7 @@ import type * as Sdk from '@aws-sdk/client-s3';
 import {
   abortedError,
   type Clock,
+  credentialsOption,
   endTricklingAnswers,
   isError,
   type RetryVerdict,
@@ -29,7 +30,7 @@ import { type Lane, NO_GET, places } from '../backend/places.ts';
 import { type CleanUps, cleanUps } from './clean-ups.ts';
 import { type S3Place, s3Error } from './s3-error.ts';
 import { isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
-import { S3_RETRY_DEFAULT, type S3Credentials, type S3ObjectStoreOptions } from './s3-options.ts';
+import { S3_RETRY_DEFAULT, type S3ObjectStoreOptions } from './s3-options.ts';
 import { allowSlowUploads } from './slow-uploads.ts';
 
 /** The SDK's module. */
@@ -60,14 +61,6 @@ export interface S3Connection {
   readonly cleanUp: CleanUps['begin'];
   /** Ends what was to be cleaned up, and closes the sockets; requests under way fail. */
   close(): Promise<void>;
-}
-
-/** Keys as the SDK takes them. */
-interface SdkCredentials {
-  readonly accessKeyId: string;
-  readonly secretAccessKey: string;
-  readonly sessionToken?: string;
-  readonly expiration?: Date;
 }
 
 /** An endpoint that is not there after this many attempts is reported: it is more often mistyped than restarting. */
@@ -165,8 +158,7 @@ async function openClient(
   const client = new sdk.S3Client({
     ...(region === undefined ? {} : { region }),
     ...(endpoint === undefined ? {} : { endpoint }),
-    ...(typeof credentials === 'function' ? { credentials: () => lookUp(credentials) } : {}),
-    ...(typeof credentials === 'object' ? { credentials: withoutUndefined(credentials) } : {}),
+    ...credentialsOption(credentials),
     forcePathStyle: options.forcePathStyle ?? endpoint !== undefined,
     maxAttempts: 1,
     systemClockOffset,
@@ -183,24 +175,4 @@ async function openClient(
   allowSlowUploads(client.config.requestHandler, requestTimeoutMs);
   endTricklingAnswers(client.config.requestHandler, requestTimeoutMs);
   return { client, sdk };
-}
-
-/** Calls the function of a caller; its failure gets the name that the SDK gives its own: nothing was sent. */
-async function lookUp(credentials: () => Promise<S3Credentials>): Promise<SdkCredentials> {
-  try {
-    return withoutUndefined(await credentials());
-  } catch (cause) {
-    const reason = isError(cause) ? cause.message : String(cause);
-    throw Object.assign(new Error(reason, { cause }), { name: 'CredentialsProviderError' });
-  }
-}
-
-function withoutUndefined(credentials: S3Credentials): SdkCredentials {
-  const { accessKeyId, secretAccessKey, sessionToken, expiration } = credentials;
-  return {
-    accessKeyId,
-    secretAccessKey,
-    ...(sessionToken === undefined ? {} : { sessionToken }),
-    ...(expiration === undefined ? {} : { expiration }),
-  };
 }

@@ -2,12 +2,11 @@
 import type { Mutant } from './mutant.ts';
 
 const COMMITTER = 'engine/dist/commit/committer.js';
-const STORE = 'engine/dist/store.js';
 const SNAPSHOT = 'engine/dist/snapshot/snapshot.js';
 const KNOWN_ROWS = 'engine/dist/read/known-rows.js';
 const PLAIN_LOOKUP = 'engine/dist/read/plain-lookup.js';
-const CLOSING =
-  'return changeShards(manifest, keeper, (state) => (isOpenOn(state) ? { floor: timestamp } : undefined));';
+const TIME_CLOSER = 'engine/dist/maintenance/time-closer.js';
+const CLOSING = 'return this.#roundsOf(open).ask(closing, signal);';
 
 /** What a snapshot does when a file of it is gone. */
 const EXPIRED = `this.#check(undefined);
@@ -77,19 +76,32 @@ export const READ_MUTANTS: readonly Mutant[] = [
     name: 'a time is closed on whatever the head is, and read on what it was',
     edits: [
       {
-        file: STORE,
+        file: TIME_CLOSER,
         find: CLOSING,
-        replace: `const { view } = keeper;
+        replace: `{
+        const { view } = keeper;
         await keeper.refresh();
-        await changeShards(manifest, keeper, ({ head }) => head.floor < timestamp ? { floor: timestamp } : undefined);
-        return view;`,
+        await changeShards(this.#manifest, keeper, ({ head }) => head.floor < timestamp ? { floor: timestamp } : undefined);
+        return view;
+        }`,
       },
     ],
     runsMax: 600,
   },
   {
+    name: 'of the times that are closed together, only the first one is',
+    edits: [
+      {
+        file: TIME_CLOSER,
+        find: 'floorsOf(keeper.view, closings);\n        const',
+        replace: 'floorsOf(keeper.view, closings.slice(0, 1));\n        const',
+      },
+    ],
+    runsMax: 3000,
+  },
+  {
     name: 'a time is read without being closed',
-    edits: [{ file: STORE, find: CLOSING, replace: 'return keeper.view;' }],
+    edits: [{ file: TIME_CLOSER, find: CLOSING, replace: 'return keeper.view;' }],
     runsMax: 600,
   },
   {
@@ -97,7 +109,7 @@ export const READ_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: SNAPSHOT,
-        find: 'this.#reader.scan(ownedScan(options)',
+        find: 'this.#reader.scan(ownedScan(ofSnapshot(options))',
         replace: 'this.#reader.scan({ ...ownedScan(options), asOf: options.asOf ?? this.timestamp }',
       },
       {

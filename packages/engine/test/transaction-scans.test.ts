@@ -1,0 +1,124 @@
+/** Scans of a transaction among its own writes: what they show, what they cost, and what they conflict with. */
+import fc from 'fast-check';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { open, type Store, type Transaction } from '../src/index.ts';
+import { RangeRead } from '../src/transaction/read-set.ts';
+import { codeOf, rowsOf, text } from './support/answers.ts';
+
+const keyOf = (number: number): string => `k${1000 + number}`;
+
+async function storeOf(numbers: Iterable<number>): Promise<Store> {
+  const store = await open('memory:', { compaction: 'manual' });
+  const rows = [...numbers].map((number) => ({ type: 'put', key: keyOf(number), value: 'stored' }) as const);
+  if (rows.length > 0) await store.write(rows);
+  return store;
+}
+
+/** Takes the row at one end away, and returns its key. */
+async function pop(transaction: Transaction, reverse: boolean): Promise<string | undefined> {
+  for await (const { key } of transaction.scan({ reverse, limit: 1 })) {
+    transaction.del(key);
+    return text(key);
+  }
+  return undefined;
+}
+
+it('show what was written before them, however late they are read and whatever others have passed', async () => {
+  const place = fc.nat(9);
+  const call = fc.record({
+    type: fc.constantFrom('put', 'del', 'del', 'deleteRange', 'pop', 'pop', 'scan', 'scan', 'read', 'get'),
+    ends: fc.tuple(place, place),
+    isOpen: fc.boolean(),
+    reverse: fc.boolean(),
+    limit: fc.constantFrom(1, 2, 100),
+  });
+  const calls = fc.array(call, { maxLength: 40, size: 'max' });
+  await fc.assert(
+    fc.asyncProperty(fc.uniqueArray(place), calls, async (stored, all) => {
+      await using store = await storeOf(stored);
+      const model = new Map(stored.map((number) => [keyOf(number), 'stored']));
+      const keysIn = (gte: string, lt: string, reverse: boolean): string[] => {
+        const keys = [...model.keys()].filter((key) => key >= gte && key < lt).sort();
+        return reverse ? keys.reverse() : keys;
+      };
+      const lineOf = (key: string): string => `${key}=${model.get(key)}`;
+      await store.transact(async (transaction) => {
+        const unread: (() => Promise<void>)[] = [];
+        for (const [number, { type, ends, isOpen, reverse, limit }] of all.entries()) {
+          const [key, gte, lt] = [keyOf(ends[0]), keyOf(Math.min(...ends)), keyOf(Math.max(...ends))];
+          if (type === 'put') {
+            transaction.put(key, `${number}`);
+            model.set(key, `${number}`);
+          } else if (type === 'del') {
+            transaction.del(key);
+            model.delete(key);
+          } else if (type === 'deleteRange') {
+            transaction.deleteRange(gte, lt);
+            for (const each of keysIn(gte, lt, false)) model.delete(each);
+          } else if (type === 'pop') {
+            const [first] = keysIn('', '~', reverse);
+            expect(await pop(transaction, reverse)).toBe(first);
+            model.delete(first ?? '');
+          } else if (type === 'scan') {
+            const scan = transaction.scan({ gte, lt: isOpen ? undefined : lt, reverse, limit });
+            const wanted = keysIn(gte, isOpen ? '~' : lt, reverse)
+              .slice(0, limit)
+              .map(lineOf);
+            unread.push(async () => expect(await rowsOf(scan)).toEqual(wanted));
+          } else if (type === 'read') await unread.pop()?.();
+          else expect(text(await transaction.get(key))).toBe(model.get(key));
+        }
+        for (const read of unread) await read();
+        expect(await rowsOf(transaction.scan())).toEqual(keysIn('', '~', false).map(lineOf));
+      });
+      expect(await rowsOf(store.scan())).toEqual(keysIn('', '~', false).map(lineOf));
+    }),
+    { numRuns: 400 },
+  );
+});
+
+it.each([false, true])('do not go through what was taken before (reverse: %s)', async (reverse) => {
+  const count = 300;
+  await using store = await storeOf(Array(count).keys());
+  const noted = vi.spyOn(RangeRead.prototype, 'row');
+  onTestFinished(() => noted.mockRestore());
+  await store.transact(async (transaction) => {
+    for (let taken = 0; taken < 2 * count; taken += 1) await pop(transaction, reverse);
+  });
+  expect(noted.mock.calls.length).toBeLessThanOrEqual(2 * count);
+  expect(await rowsOf(store.scan())).toEqual([]);
+});
+
+it.each([false, true])(
+  'conflict with a row that comes where they have passed (reverse: %s)',
+  async (reverse) => {
+    await using store = await storeOf([0, 2, 4, 6, 8]);
+    const work = async (transaction: Transaction): Promise<void> => {
+      for (let taken = 0; taken < 4; taken += 1) await pop(transaction, reverse);
+      await store.put(keyOf(reverse ? 7 : 1), 'new');
+    };
+    expect(await codeOf(() => store.transact(work, { attempts: 1 }))).toBe('CLORTHO_CONFLICT');
+  },
+);
+
+it('give no row once the transaction has ended', async () => {
+  await using store = await storeOf([1]);
+  const { value: scan } = await store.transact((transaction) => transaction.scan());
+  expect(await codeOf(() => scan.next())).toBe('CLORTHO_CLOSED');
+});
+
+it.each<[string, (store: Store) => Promise<unknown>, string]>([
+  ['another row', (store) => store.put('elsewhere', 'new'), 'none'],
+  ['one of the first rows', (store) => store.put(keyOf(3), 'stored'), 'CLORTHO_CONFLICT'],
+  ['the last row', (store) => store.del(keyOf(1999)), 'CLORTHO_CONFLICT'],
+])('of many rows see that %s has changed', async (_, change, code) => {
+  await using store = await storeOf(Array(2000).keys());
+  const work = async (transaction: Transaction): Promise<void> => {
+    await rowsOf(transaction.scan({ prefix: 'k' }));
+    transaction.put('sum', 'of all');
+    // Its file spans the range, so that the rows are read again.
+    await store.write(['a', 'z'].map((key) => ({ type: 'put', key, value: 'beside' })));
+    await change(store);
+  };
+  expect(await codeOf(() => store.transact(work, { attempts: 1 }))).toBe(code);
+});
