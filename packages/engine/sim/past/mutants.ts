@@ -10,7 +10,7 @@ const OWN_TIME =
   '(file.tier === "history" ? file.minEndTimestamp - (file.minEndTimestamp % 10) : file.minTimestamp)';
 
 /** Seeds in which mutants show: between them, all of them. */
-export const KEPT_SEEDS: readonly number[] = [212, 1224, 1];
+export const KEPT_SEEDS: readonly number[] = [1, 32, 105];
 
 /** See the module. */
 export const PAST_MUTANTS: readonly Mutant[] = [

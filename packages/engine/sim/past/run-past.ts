@@ -40,7 +40,8 @@ const OPTIONS: OpenOptions = {
 export async function runPast(seed: number): Promise<string | undefined> {
   const random = seededRandom(seed);
   const tuning = { threads: 0, blockBytes: 16, fileBytes: pick(random, [64, 300]), historyBucketMs: 0.01 };
-  const store = await open('memory:', { ...OPTIONS, tuning, random });
+  // Of its own: what a seed does must not change with how often the store draws.
+  const store = await open('memory:', { ...OPTIONS, tuning, random: seededRandom(random.uint32()) });
   const append = (older: Uint8Array, newer: Uint8Array): Uint8Array => Buffer.concat([older, newer]);
   const model = referenceModel({
     families: { default: {}, folded: { merge: append }, fleeting: { ttlMs: TTL_MS } },
@@ -48,7 +49,9 @@ export async function runPast(seed: number): Promise<string | undefined> {
   try {
     for (let step = between(random, 6, 24); step > 0; step -= 1) {
       const what = await act(random, store, model);
-      const problem = await differenceOf(random, store, model);
+      const problem =
+        (await differenceOf(random, store, model)) ??
+        (what === 'compact' ? await differenceAtCommits(store, model) : undefined);
       if (problem !== undefined) return `after ${what}: ${problem}`;
     }
     return undefined;
@@ -110,11 +113,8 @@ async function differenceOf(
     const times = [timeNear(random, model, horizon), timeNear(random, model, Math.max(0, horizon - 2))];
     for (const asOf of [...times, undefined]) {
       const at = `${family} at ${asOf ?? 'latest'}`;
-      for (const key of KEYS) {
-        const actual = await told(async () => textOf(await store.get(key, { family, asOf })));
-        const expected = await told(() => textOf(model.get(family, key, asOf)));
-        if (actual !== expected) return `get ${textOf(key)} in ${at}: got ${actual}, expected ${expected}`;
-      }
+      const difference = await differenceOfGets(store, model, family, asOf);
+      if (difference !== undefined) return difference;
       const [low, high] = [pick(random, VALUES)[0] as number, pick(random, VALUES)[0] as number];
       const matches = (byte: number): boolean => byte >= low && byte <= high;
       const where = ({ value }: { readonly value: Uint8Array }): boolean => matches(value[0] as number);
@@ -154,6 +154,32 @@ async function differenceOf(
     );
     if (actual !== expected)
       return `history of ${textOf(key)} in ${family} from ${from}: got ${actual}, expected ${expected}`;
+  }
+  return undefined;
+}
+
+/** Reads every key at the time of every commit: where versions begin and end. */
+async function differenceAtCommits(store: Store, model: ReferenceModel): Promise<string | undefined> {
+  for (const { timestamp } of model.commits) {
+    for (const family of FAMILIES) {
+      const difference = await differenceOfGets(store, model, family, timestamp);
+      if (difference !== undefined) return difference;
+    }
+  }
+  return undefined;
+}
+
+async function differenceOfGets(
+  store: Store,
+  model: ReferenceModel,
+  family: string,
+  asOf: number | undefined,
+): Promise<string | undefined> {
+  for (const key of KEYS) {
+    const actual = await told(async () => textOf(await store.get(key, { family, asOf })));
+    const expected = await told(() => textOf(model.get(family, key, asOf)));
+    if (actual !== expected)
+      return `get ${textOf(key)} in ${family} at ${asOf ?? 'latest'}: got ${actual}, expected ${expected}`;
   }
   return undefined;
 }
