@@ -37,7 +37,7 @@ export function credentialsOption(
 async function lookUp(credentials: () => Promise<Credentials>, clock: Clock): Promise<SdkCredentials> {
   const answered = new AbortController();
   const late = async (): Promise<never> => {
-    await clock.sleep(LOOK_UP_MS_MAX, answered.signal);
+    await clock.sleep(LOOK_UP_MS_MAX, answered.signal, { background: true });
     throw new Error(`the function for credentials has not answered: waitedMs=${LOOK_UP_MS_MAX}`);
   };
   try {

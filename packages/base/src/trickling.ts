@@ -3,7 +3,8 @@
  * that brings a byte now and then would keep its caller and its connection for good.
  *
  * Invariants:
- * - A body may take any time, as long as it moves. No timer outlasts it.
+ * - A body may take any time, as long as it moves. No timer outlasts it. Over TLS it is seen to move by records, of up to 16 KiB.
+ * - The completion of a multipart upload is left alone: S3 sends a space now and then while it works on that.
  */
 import type { IncomingMessage } from 'node:http';
 import { systemClock } from './clock.ts';
@@ -23,10 +24,14 @@ export function endTricklingAnswers(handler: RequestHandler, timeoutMs: number):
   handler.handle = async (request, options) => {
     const answer = await handle(request, options);
     const body = answer.response.body as IncomingMessage;
-    if (!body.complete && !body.destroyed)
+    if (!body.complete && !body.destroyed && !isCompletion(request))
       watch(body, timeoutMs).catch((error: Error) => body.destroy(error));
     return answer;
   };
+}
+
+function isCompletion({ method, query }: { readonly method?: string; readonly query?: object }): boolean {
+  return method === 'POST' && query !== undefined && 'uploadId' in query;
 }
 
 /** Rejects if the body trickles, or is closed. */

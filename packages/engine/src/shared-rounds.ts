@@ -26,6 +26,11 @@ export class SharedRounds<T, Wish = undefined> {
     this.#work = work;
   }
 
+  /** Whether no round is under way: then nobody waits. */
+  get isAtRest(): boolean {
+    return !this.#isRunning;
+  }
+
   /**
    * Returns what the next round comes to.
    *

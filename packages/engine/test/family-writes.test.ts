@@ -35,12 +35,12 @@ it('have the effect of the last one on every key, and later ones do not change w
         } else {
           const end = type === 'within' ? to : undefined;
           const interval = keyInterval(keyAt(from), end === undefined ? end : keyAt(end));
-          const copy = writes.copy();
+          const copy = writes.within(interval);
           const then = KEYS.map((key, at) => ({ key, effect: model[at] as Effect })).slice(from, end);
           checks.push(() => {
             const values = then.filter(({ effect }) => effect.kind === 'value');
-            expect([...copy.keysIn(interval, false)]).toMatchObject(values);
-            expect([...copy.keysIn(interval, true)]).toMatchObject(values.toReversed());
+            expect([...copy.keys(false)]).toMatchObject(values);
+            expect([...copy.keys(true)]).toMatchObject(values.toReversed());
             for (const { key, effect } of then)
               if (effect.kind !== 'value') expect(copy.covers(key)).toBe(effect === ABSENT);
           });
@@ -74,15 +74,15 @@ it('stay in order over many pages', () => {
           else model.delete(textOf(at));
         }
       }
-      const copy = ordered.copy();
+      const copy = ordered.copy('', '~');
       ordered.set({ text: textOf(2000), call: -1 });
       ordered.delete(textOf(100), textOf(1900));
       const all = [...model.keys()].sort().map((text) => ({ text, call: model.get(text) }));
-      expect(JSON.stringify([...copy.within('', '~', false)])).toBe(JSON.stringify(all));
-      expect(JSON.stringify([...copy.within('', '~', true)])).toBe(JSON.stringify(all.toReversed()));
+      expect(JSON.stringify([...copy.entries(false)])).toBe(JSON.stringify(all));
+      expect(JSON.stringify([...copy.entries(true)])).toBe(JSON.stringify(all.toReversed()));
       for (const [, from, count] of calls) {
         const [low, high] = [textOf(from), textOf(from + count)];
-        expect([...copy.within(low, high, false)]).toHaveLength(
+        expect([...copy.copy(low, high).entries(false)]).toHaveLength(
           all.filter(({ text }) => text >= low && text < high).length,
         );
         expect(copy.below(high)).toEqual(all.findLast(({ text }) => text < high));

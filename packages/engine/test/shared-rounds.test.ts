@@ -1,5 +1,6 @@
 /** Many callers of one piece of work: what they share, and what is left of those who give up. */
 import { ClorthoError, systemClock } from '@clortho/base';
+import { headKey } from '@clortho/manifest';
 import { virtualClock } from '@clortho/testkit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -101,6 +102,57 @@ describe('reads of times that are open', () => {
     await store.close();
   });
 });
+
+it('reads of many sets of shards share few swaps, and none waits for a shard that it does not read', async () => {
+  const backends = newBackends();
+  const gate = newGate();
+  let swaps = 0;
+  let isSlow = false;
+  const registers = hookedRegisters(backends.registers, (call, keys, when) => {
+    if (call !== 'swap' || when !== 'before') return undefined;
+    swaps += 1;
+    return isSlow && keys.includes(headKey(7)) ? gate.wait() : systemClock.sleep(5);
+  });
+  const keys = [...'abcdefgh'];
+  const options = { ...backends, registers, shards: keys.slice(1), compaction: 'manual' } as const;
+  await using store = await open('memory:', options);
+  isSlow = true;
+  const now = systemClock.now();
+  const slow = [200, 199].map((age) => store.getMany(['g', 'h'], { asOf: now - age }));
+  await gate.reached;
+  swaps = 0;
+  const setOf = (bits: number): string[] => keys.filter((_, shard) => ((bits >> shard) & 1) === 1);
+  await Promise.all(
+    Array.from({ length: 64 }, (_, bits) => store.getMany(setOf(bits), { asOf: now - 63 + bits })),
+  );
+  expect(swaps).toBeLessThan(25);
+  expect((await floorsOf(store)).slice(0, 6)).toEqual(Array(6).fill(now));
+  gate.open();
+  await Promise.all(slow);
+});
+
+it.each([0, 1, 2, 3, 4, 5, 6])(
+  'closing waits for commits that are ahead of one given up %i ticks later',
+  async (ticks) => {
+    const backends = newBackends();
+    const registers = hookedRegisters(backends.registers, (call, _, when) =>
+      call === 'swap' && when === 'before' ? systemClock.sleep(5) : undefined,
+    );
+    const store = await open('memory:', { ...backends, registers, compaction: 'manual' });
+    const abort = new AbortController();
+    let done = 0;
+    const puts = [...'abcd'].map((key) => store.put(key, 'v', { ifAbsent: true }));
+    const last = codeOf(() => store.put('e', 'v', { ifAbsent: true, signal: abort.signal }));
+    const counted = puts.map((put) => put.then(() => (done += 1)));
+    await puts[0];
+    for (let tick = 0; tick < ticks; tick += 1) await Promise.resolve();
+    abort.abort();
+    await store.close();
+    await systemClock.sleep(0);
+    expect(done).toBe(4);
+    await Promise.all([...counted, last]);
+  },
+);
 
 it('writes that are given up leave the queue while a commit hangs', async () => {
   const { store, gate } = await gatedStore();

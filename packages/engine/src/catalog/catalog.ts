@@ -29,8 +29,8 @@ export class Catalog {
   readonly #store: string;
   readonly #options: Map<string, FamilyOptions>;
   readonly #binding = limiter(1);
-  /** Side by side, all but one would lose their race, again and again. */
   readonly #refreshes = new SharedRounds(async () => this.#takeIn((await this.#read()).record));
+  /** Side by side, all but one would lose their race, again and again. */
   readonly #creating = limiter(1);
   readonly #byName = new Map<string, Family>();
   readonly #byNumber = new Map<number, Family>();

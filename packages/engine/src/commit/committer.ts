@@ -209,6 +209,8 @@ export class Committer {
   /** Waits until everything that was accepted is settled. */
   async drain(): Promise<void> {
     await this.#rounds.rest();
+    // A round leaves its commit to the next one, which does not come if all who waited for it have given up.
+    await this.#committing;
     this.#answers.giveAll();
   }
 

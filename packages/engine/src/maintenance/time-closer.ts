@@ -2,14 +2,15 @@
  * Closes the times that are read and not settled, so that nothing is committed at or below them any more.
  *
  * Invariants:
- * - Reads that wait for one shard share a swap, to the highest of their times, and so do all that wait for several: however many
- *   there are, a commit waits for two of their swaps at most.
+ * - Reads that wait for the same shards share a swap, to the highest of their times. None waits for a shard that it does not read, or hears
+ *   of its failure.
+ * - However many reads there are, a commit waits for a few of their swaps at most.
  * - No time is closed on a shard unless a read of that shard has asked for it.
  */
 import { ClorthoError, isClorthoError } from '@clortho/base';
 import { type ManifestContext, type ShardState, settledTimestamp } from '@clortho/manifest';
 import { SharedRounds } from '../shared-rounds.ts';
-import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
+import { type KeysRead, positionsOf, type StoreView, shardInterval } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { changeShards } from './change-shards.ts';
 
@@ -19,12 +20,16 @@ interface Closing {
   readonly read: KeysRead;
 }
 
+/** So many sets of several shards are swapped together at a time. Reads of further ones take their shards one by one, side by side. */
+const SETS_MAX = 2;
+
 /** See the module. */
 export class TimeCloser {
   readonly #manifest: ManifestContext;
   readonly #keeper: ViewKeeper;
   readonly #isReadOnly: boolean;
-  readonly #rounds = new Map<number | 'several', SharedRounds<StoreView, Closing>>();
+  /** By the number of a shard, or those of several. */
+  readonly #rounds = new Map<number | string, SharedRounds<StoreView, Closing>>();
 
   /** Creates one that has closed nothing; if it `isReadOnly`, it only looks whether others have. */
   constructor(manifest: ManifestContext, keeper: ViewKeeper, isReadOnly: boolean) {
@@ -43,7 +48,7 @@ export class TimeCloser {
     const closing = { timestamp, read };
     const open = openShards(keeper.view, closing);
     if (open.length === 0) return keeper.view;
-    if (!this.#isReadOnly) return this.#roundsOf(open).ask(closing, signal);
+    if (!this.#isReadOnly) return this.#closeOn(open, closing, signal);
     // A commit that this handle has not heard of may have closed it.
     const view = await keeper.refresh(signal);
     if (openShards(view, closing).length === 0) return view;
@@ -51,8 +56,33 @@ export class TimeCloser {
     throw new ClorthoError('CLORTHO_INVALID', problem);
   }
 
-  #roundsOf([first, ...others]: readonly number[]): SharedRounds<StoreView, Closing> {
-    const key = first !== undefined && others.length === 0 ? first : 'several';
+  async #closeOn(
+    shards: readonly number[],
+    closing: Closing,
+    signal: AbortSignal | undefined,
+  ): Promise<StoreView> {
+    const key = shards.length === 1 ? (shards[0] as number) : shards.toSorted().join();
+    if (typeof key === 'number' || this.#hasRoomFor(key)) return this.#roundsOf(key).ask(closing, signal);
+    const { view } = this.#keeper;
+    const closeAlone = (shard: number): Promise<StoreView> => {
+      const read = shardInterval(view, view.map.shards.indexOf(shard));
+      return this.#roundsOf(shard).ask({ timestamp: closing.timestamp, read }, signal);
+    };
+    await Promise.all(shards.map(closeAlone));
+    return this.#keeper.view;
+  }
+
+  /** Forgets the rounds that are at rest, and tells whether a set may have some. */
+  #hasRoomFor(set: string): boolean {
+    let sets = 0;
+    for (const [key, rounds] of this.#rounds) {
+      if (rounds.isAtRest) this.#rounds.delete(key);
+      else if (typeof key === 'string') sets += 1;
+    }
+    return sets < SETS_MAX || this.#rounds.has(set);
+  }
+
+  #roundsOf(key: number | string): SharedRounds<StoreView, Closing> {
     const rounds = this.#rounds.get(key) ?? new SharedRounds((closings) => this.#closeAll(closings));
     this.#rounds.set(key, rounds);
     return rounds;

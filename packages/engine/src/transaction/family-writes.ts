@@ -38,11 +38,12 @@ export class FamilyWrites {
   #deleted = new Ordered<Range>();
   #writes = 0;
 
-  /** Returns the writes so far: later ones do not change that. */
-  copy(): FamilyWrites {
+  /** Returns what was written to an interval so far: later writes do not change that. */
+  within(interval: KeyInterval): FamilyWrites {
+    const [low, high] = textsOf(interval);
     const copy = new FamilyWrites();
-    copy.#keys = this.#keys.copy();
-    copy.#deleted = this.#deleted.copy();
+    copy.#keys = this.#keys.copy(low, high);
+    copy.#deleted = this.#deleted.copy(this.#deleted.floor(low)?.text ?? low, high);
     copy.#writes = this.#writes;
     return copy;
   }
@@ -90,9 +91,9 @@ export class FamilyWrites {
     return covers(this.#deleted.floor(text), text);
   }
 
-  /** Yields the keys of an interval that were written by themselves; nothing may be written meanwhile. */
-  keysIn(interval: KeyInterval, reverse: boolean): Generator<WrittenKey, undefined> {
-    return this.#keys.within(...textsOf(interval), reverse);
+  /** Yields the keys that were written by themselves; nothing may be written meanwhile. */
+  keys(reverse: boolean): Generator<WrittenKey, undefined> {
+    return this.#keys.entries(reverse);
   }
 
   /** Returns an interval without what was deleted where a scan of it begins; `undefined` if that is all of it. */

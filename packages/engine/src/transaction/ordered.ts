@@ -18,15 +18,19 @@ const PAGE_ENTRIES_MAX = 512;
 
 /** See the module. */
 export class Ordered<T extends Entry> {
-  #pages: T[][] = [];
+  readonly #pages: T[][] = [];
   /** The pages that are not shared. */
   readonly #own = new Set<T[]>();
 
-  /** Returns a copy, which takes a step for every page. */
-  copy(): Ordered<T> {
+  /** Returns a copy of the entries in `[low, high)`, which shares the pages that lie within. */
+  copy(low: string, high: string): Ordered<T> {
     const copy = new Ordered<T>();
-    copy.#pages = this.#pages.slice();
-    this.#own.clear();
+    for (const page of this.#pages.slice(this.#pageOf(low), this.#pageOf(high) + 1)) {
+      const isWithin = (page[0] as T).text >= low && (page.at(-1) as T).text < high;
+      if (isWithin) this.#own.delete(page);
+      const part = isWithin ? page : page.slice(countBelow(page, low), countBelow(page, high));
+      if (part.length > 0) copy.#pages.push(part);
+    }
     return copy;
   }
 
@@ -51,13 +55,10 @@ export class Ordered<T extends Entry> {
     return page?.[countBelow(page, text) - 1];
   }
 
-  /** Yields the entries in `[low, high)`; nothing may change meanwhile. */
-  *within(low: string, high: string, reverse: boolean): Generator<T, undefined> {
-    const pages = this.#pages.slice(this.#pageOf(low), this.#pageOf(high) + 1);
-    for (const page of reverse ? pages.reverse() : pages) {
-      const [from, to] = [countBelow(page, low), countBelow(page, high)];
-      for (let step = 0; step < to - from; step += 1) yield page[reverse ? to - 1 - step : from + step] as T;
-    }
+  /** Yields all entries; nothing may change meanwhile. */
+  *entries(reverse: boolean): Generator<T, undefined> {
+    for (const page of reverse ? this.#pages.toReversed() : this.#pages)
+      yield* reverse ? page.toReversed() : page;
   }
 
   /** Removes the entries in `[low, high)`; `low` is not above `high`. */

@@ -121,7 +121,7 @@ export class Transaction {
     checkOrder(options);
     const family = this.#familyOf(options.family);
     const interval = keyIntervalOf(ownedRange(options));
-    return this.#scan(family, interval, this.#writes.of(family).copy(), options);
+    return this.#scan(family, interval, this.#writes.of(family).within(interval), options);
   }
 
   /** Puts a value when the transaction commits. Throws `CLORTHO_INVALID`. */
@@ -196,7 +196,7 @@ export class Transaction {
     how: { readonly reverse: boolean; readonly signal: AbortSignal | undefined },
   ): AsyncGenerator<ScanRow | undefined> {
     const { reverse } = how;
-    const keys = own.keysIn(interval, reverse);
+    const keys = own.keys(reverse);
     let next = keys.next().value;
     const stored = own.undeleted(interval, reverse);
     if (stored !== undefined) {

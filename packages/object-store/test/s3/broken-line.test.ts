@@ -6,6 +6,7 @@ import { systemClock } from '@clortho/base';
 import { expect, onTestFinished, test } from 'vitest';
 import { type S3ObjectStoreOptions, s3ObjectStore } from '../../src/index.ts';
 import { isUnreachable, mayHaveLanded } from '../../src/s3/s3-failure.ts';
+import { MULTIPART_ABOVE_BYTES } from '../../src/s3/s3-multipart.ts';
 import { allowSlowUploads } from '../../src/s3/slow-uploads.ts';
 import { bytesOf, failure } from '../fixture.ts';
 import { failFirst, testBucket } from './bucket.ts';
@@ -94,6 +95,21 @@ test('a download may take longer than the time-out, as long as it moves', async 
   });
   expect(await store.get('k', { offset: 1, length: 19_999 })).toHaveLength(19_999);
   expect(store.counters.gets).toBe(1);
+});
+
+test('an upload is completed for as long as the server sends a space now and then', async () => {
+  const { server, options } = await testBucket();
+  const store = await storeBehind({ ...options, requestTimeoutMs: 1000 }, async (answer, client) => {
+    const at = answer.indexOf('</CompleteMultipartUploadResult>');
+    for (let sent = 0; at >= 0 && sent < 25; sent += 1) {
+      client.write(answer.subarray(sent === 0 ? 0 : at + sent, at + sent + 1));
+      await systemClock.sleep(100);
+    }
+    return at < 0 ? answer : answer.subarray(at + 25);
+  });
+  await store.put('k', new Uint8Array(MULTIPART_ABOVE_BYTES + 1));
+  expect(server.counters.operations.CompleteMultipartUpload).toBe(1);
+  expect(store.counters.heads).toBe(0);
 });
 
 test('a part has the time that it takes on 2 Mbit/s beside three others, and moves in pieces', async () => {
