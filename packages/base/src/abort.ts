@@ -76,12 +76,38 @@ export function abortable<T>(
   if (signal === undefined) return work;
   return new Promise((resolve, reject) => {
     const onAbort = (): void => {
-      if (mayAbort()) reject(abortedError(signal));
+      if (!mayAbort()) return;
+      wait.caller = undefined;
+      reject(abortedError(signal));
     };
+    const wait: Wait<T> = { caller: { resolve, reject, signal, onAbort } };
     if (signal.aborted) onAbort();
     addAbortListener(signal, onAbort);
-    work.then(resolve, reject).finally(() => removeAbortListener(signal, onAbort));
+    follow(work, wait);
   });
+}
+
+/** A wait for work. Of a caller who has given up, work that goes on for long keeps no more than this: not its signal, nor its error. */
+interface Wait<T> {
+  caller:
+    | {
+        readonly resolve: (value: T) => void;
+        readonly reject: (error: unknown) => void;
+        readonly signal: AbortSignal;
+        readonly onAbort: () => void;
+      }
+    | undefined;
+}
+
+function follow<T>(work: Promise<T>, wait: Wait<T>): void {
+  const end = (): Wait<T>['caller'] => {
+    if (wait.caller !== undefined) removeAbortListener(wait.caller.signal, wait.caller.onAbort);
+    return wait.caller;
+  };
+  work.then(
+    (value) => end()?.resolve(value),
+    (error: unknown) => end()?.reject(error),
+  );
 }
 
 /** Calls `work` with a signal that aborts with either of the two. Nothing is left behind on them, as `AbortSignal.any` does on one that lives long. */

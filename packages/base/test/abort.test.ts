@@ -1,9 +1,13 @@
 import { getEventListeners } from 'node:events';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import {
+  abortable,
   abortedError,
   addAbortListener,
   removeAbortListener,
+  systemClock,
   throwIfAborted,
   withEither,
 } from '../src/index.ts';
@@ -51,4 +55,20 @@ test('listeners that share a signal are one of it, called in order unless they w
   stop.abort();
   addAbortListener(stop.signal, listeners[1]!);
   expect([called, getEventListeners(stop.signal, 'abort')]).toEqual([[0, 3], []]);
+});
+
+test('work that goes on does not keep the signal of a caller who has given up', async () => {
+  const work = new Promise<never>(() => undefined);
+  const giveUp = async (): Promise<WeakRef<AbortSignal>> => {
+    const abort = new AbortController();
+    const waiting = abortable(work, abort.signal).catch(() => undefined);
+    abort.abort('enough');
+    await waiting;
+    return new WeakRef(abort.signal);
+  };
+  const signal = await giveUp();
+  await systemClock.sleep(0);
+  setFlagsFromString('--expose-gc');
+  (runInNewContext('gc') as () => void)();
+  expect([signal.deref(), work]).toEqual([undefined, work]);
 });

@@ -18,12 +18,14 @@ interface Caller<Wish, T> {
 /** See the module. */
 export class SharedRounds<T, Wish = undefined> {
   readonly #work: (wishes: readonly Wish[]) => Promise<T>;
+  readonly #pause: (() => Promise<void> | undefined) | undefined;
   #waiting = new Set<Caller<Wish, T>>();
   #isRunning = false;
 
-  /** Creates rounds at rest; `work` must not throw at once. */
-  constructor(work: (wishes: readonly Wish[]) => Promise<T>) {
+  /** Creates rounds at rest; `work` must not throw at once. Before a round, what `pause` returns is waited for, which must not reject. */
+  constructor(work: (wishes: readonly Wish[]) => Promise<T>, pause?: () => Promise<void> | undefined) {
     this.#work = work;
+    this.#pause = pause;
   }
 
   /** Whether no round is under way: then nobody waits. */
@@ -55,6 +57,12 @@ export class SharedRounds<T, Wish = undefined> {
   }
 
   #begin(): void {
+    const pause = this.#waiting.size === 0 ? undefined : this.#pause?.();
+    if (pause !== undefined) {
+      this.#isRunning = true;
+      void pause.then(() => this.#begin());
+      return;
+    }
     const callers = [...this.#waiting];
     this.#waiting = new Set();
     this.#isRunning = callers.length > 0;

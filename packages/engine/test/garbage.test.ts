@@ -1,5 +1,6 @@
 /** Garbage collection: deletes what nothing references, and nothing else. */
-import { ClorthoError, systemClock } from '@clortho/base';
+import { ClorthoError, idAtTime, systemClock } from '@clortho/base';
+import { objectKey } from '@clortho/manifest';
 import type { ObjectStore } from '@clortho/object-store';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
@@ -300,10 +301,16 @@ describe('gc', () => {
     const before = await objectKeys(backends.objects);
     for (let pass = 0; pass < 3; pass += 1) {
       await clock.advance(1000);
-      expect((await writer.gc()).objectsDeleted).toBe(0);
+      expect((await withTime(clock, writer.gc(), 50)).objectsDeleted).toBe(0);
     }
     expect(await objectKeys(backends.objects)).toEqual(before);
+    // A pass waits for a hold that ends soon.
+    await backends.objects.put(objectKey(idAtTime(Math.floor(clock.now() / 1000) + 1)), Uint8Array.of(1));
+    const collecting = writer.gc();
+    await clock.advance(500);
     gate.open();
+    expect((await withTime(clock, collecting, 50)).sessions).toBe(1);
+    expect((await collecting).objectsWaiting).toBeGreaterThan(0);
     const snapshot = await taking;
     expect(await rowsOf(snapshot.scan())).toHaveLength(5);
     await snapshot.close();

@@ -177,3 +177,11 @@ describe('warming a store', () => {
     await other.close();
   });
 });
+
+it('calls at the same time fetch what one does', async () => {
+  const scene = await newScene();
+  await using alone = await open('memory:', { ...quiet, ...scene });
+  await using store = await open('memory:', { ...quiet, ...scene });
+  const gets = await getsOf(scene, () => alone.warm());
+  expect(await getsOf(scene, () => Promise.all([store.warm(), store.warm(), store.warm()]))).toBe(gets);
+});

@@ -478,19 +478,38 @@ export class Committer {
   ): Promise<WriteResult | undefined> {
     const { keeper } = this.#context;
     const { view } = keeper;
-    const { condition, reads, timestamp: named } = group[0] as Pending;
+    const { condition, reads } = group[0] as Pending;
     const shards = new Set([...uploads.map(({ file }) => file.place.shard), ...(reads?.(view) ?? [])]);
-    let timestamp: number | undefined;
-    if (condition !== undefined) {
-      if ([...shards].some((shard) => stateOfShard(view, shard) === undefined)) return undefined;
-      timestamp = this.#timestampFor(view, shards, reads !== undefined, named);
-      await condition(view, timestamp);
-    }
     // A batch of range deletes over nothing changes nothing: it happens at the last commit.
-    if (uploads.length === 0) return resultOf(newestCommit(view), {});
-    return keeper.inTurn(shards, () =>
-      this.#swap(group, uploads, token, timestamp === undefined ? keeper.view : view, timestamp),
-    );
+    const isEmpty = uploads.length === 0;
+    if (condition === undefined) {
+      if (isEmpty) return resultOf(newestCommit(view), {});
+      return keeper.inTurn(shards, () => this.#swap(group, uploads, token, keeper.view, undefined));
+    }
+    const decided = await this.#decide(group[0] as Pending, condition, shards, view);
+    if (decided === undefined) return undefined;
+    if (isEmpty) return resultOf(newestCommit(view), {});
+    return keeper.inTurn(shards, async () => {
+      const newest = keeper.view;
+      if ([...shards].every((shard) => versionOf(newest, shard) === versionOf(view, shard)))
+        return this.#swap(group, uploads, token, view, decided);
+      // Now in its turn: other changes of this process, such as those of reads, may come first every time.
+      const again = await this.#decide(group[0] as Pending, condition, shards, newest);
+      return again === undefined ? undefined : this.#swap(group, uploads, token, newest, again);
+    });
+  }
+
+  /** Returns a timestamp at which a condition holds on `view`; `undefined` if one of the shards is not there any more. */
+  async #decide(
+    { reads, timestamp: named }: Pending,
+    condition: Condition,
+    shards: ReadonlySet<number>,
+    view: StoreView,
+  ): Promise<number | undefined> {
+    if ([...shards].some((shard) => stateOfShard(view, shard) === undefined)) return undefined;
+    const timestamp = this.#timestampFor(view, shards, reads !== undefined, named);
+    await condition(view, timestamp);
+    return timestamp;
   }
 
   /** Puts a group on top of `view`, in its turn, at the timestamp for which its condition holds, if it has one. */
@@ -605,6 +624,10 @@ function stateAt(view: StoreView, shard: number): ShardState {
   const state = stateOfShard(view, shard);
   if (state === undefined) throw new TypeError('a routed batch has its shards');
   return state;
+}
+
+function versionOf(view: StoreView, shard: number): number | undefined {
+  return stateOfShard(view, shard)?.head.version;
 }
 
 /** Returns what all callers of a group are told: one object, which none of them may change. */

@@ -31,6 +31,7 @@ import { checkSoleClaim } from '../catalog/claim.ts';
 import type { Held, HeldReader } from '../snapshot/held.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { changeShards } from './change-shards.ts';
+import { HELD_MS } from './known-pins.ts';
 
 /** What a pass of garbage collection did. */
 export interface GcResult {
@@ -57,6 +58,9 @@ export interface GcContext {
 
 /** How long work of others may have been under way when a handle collects for the first time. */
 const GRACE_MS = 60 * 60 * 1000;
+
+/** How often a pass looks whether everything is still held. */
+const HELD_LOOKS_MAX = 40;
 
 /** Above every id. */
 const LAST = '~';
@@ -91,7 +95,7 @@ export class GarbageCollector {
     const nowMs = Math.floor(manifest.clock.now() / 1000);
     const working = workingSince();
     const sinceMs = working === undefined ? nowMs : Math.min(nowMs, Math.floor(working / 1000));
-    const { shards: heads } = await keeper.refresh();
+    const { shards: heads } = await keeper.refresh(signal);
     await checkSoleClaim(manifest.objects, store, signal);
     const floorMs = Math.max(...heads.map(({ head }) => timeOfId(head.gcFloor)));
     const isAhead = floorMs >= nowMs;
@@ -156,7 +160,7 @@ export class GarbageCollector {
     const { shards } = await keeper.refresh();
     const live = new Set<string>();
     for (const state of shards) addReferences(live, state);
-    const pins = await this.#readHeld(pinned);
+    const pins = await this.#awaitPins(pinned, signal);
     const { sessions } = pins;
     if (pins.everything) {
       const result = { objectsDeleted: 0, bytesDeleted: 0, objectsWaiting: 0, sessions };
@@ -165,6 +169,15 @@ export class GarbageCollector {
     for (const { id } of pins.pins) for (const key of pinned.get(id) ?? []) live.add(key);
     const { oldestWaiting, ...swept } = await this.#sweep(live, limit ?? lowestFloor(shards), signal);
     return { result: { ...swept, sessions }, oldestWaiting };
+  }
+
+  /** Reads the pins until nobody holds everything, for a while: processes that take one snapshot after the other let go now and then. */
+  async #awaitPins(pinned: PinnedKeys, signal: AbortSignal | undefined): Promise<Held> {
+    for (let look = 1; ; look += 1) {
+      const held = await this.#readHeld(pinned);
+      if (!held.everything || look >= HELD_LOOKS_MAX) return held;
+      await this.#context.manifest.clock.sleep(HELD_MS, signal);
+    }
   }
 
   /** Reads the pins, and what they hold where `pinned` does not tell. */

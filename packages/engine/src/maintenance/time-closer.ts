@@ -5,6 +5,8 @@
  * - Reads that wait for the same shards share a swap, to the highest of their times. None waits for a shard that it does not read, or hears
  *   of its failure.
  * - However many reads there are, a commit waits for a few of their swaps at most.
+ * - Swaps that follow each other closely leave gaps, on all shards at once: a commit of another process needs all of its shards to stand
+ *   still for a round trip.
  * - No time is closed on a shard unless a read of that shard has asked for it.
  */
 import { ClorthoError, isClorthoError } from '@clortho/base';
@@ -23,6 +25,10 @@ interface Closing {
 /** So many sets of several shards are swapped together at a time. Reads of further ones take their shards one by one, side by side. */
 const SETS_MAX = 2;
 
+/** A gap is so many times as long as the swap before it, and no longer than this. */
+const GAP_TIMES = 3;
+const GAP_MS_MAX = 100;
+
 /** See the module. */
 export class TimeCloser {
   readonly #manifest: ManifestContext;
@@ -30,6 +36,9 @@ export class TimeCloser {
   readonly #isReadOnly: boolean;
   /** By the number of a shard, or those of several. */
   readonly #rounds = new Map<number | string, SharedRounds<StoreView, Closing>>();
+  /** Reads that wait for a swap, or are part of one. */
+  #reads = 0;
+  #gapEndMs = Number.NEGATIVE_INFINITY;
 
   /** Creates one that has closed nothing; if it `isReadOnly`, it only looks whether others have. */
   constructor(manifest: ManifestContext, keeper: ViewKeeper, isReadOnly: boolean) {
@@ -48,7 +57,10 @@ export class TimeCloser {
     const closing = { timestamp, read };
     const open = openShards(keeper.view, closing);
     if (open.length === 0) return keeper.view;
-    if (!this.#isReadOnly) return this.#closeOn(open, closing, signal);
+    if (!this.#isReadOnly) {
+      this.#reads += 1;
+      return this.#closeOn(open, closing, signal).finally(() => (this.#reads -= 1));
+    }
     // A commit that this handle has not heard of may have closed it.
     const view = await keeper.refresh(signal);
     if (openShards(view, closing).length === 0) return view;
@@ -83,9 +95,21 @@ export class TimeCloser {
   }
 
   #roundsOf(key: number | string): SharedRounds<StoreView, Closing> {
-    const rounds = this.#rounds.get(key) ?? new SharedRounds((closings) => this.#closeAll(closings));
+    const rounds =
+      this.#rounds.get(key) ??
+      new SharedRounds(
+        (closings) => this.#closeAll(closings),
+        () => this.#gap(),
+      );
     this.#rounds.set(key, rounds);
     return rounds;
+  }
+
+  /** Returns the rest of the gap, if there is one now. */
+  #gap(): Promise<void> | undefined {
+    const { clock } = this.#manifest;
+    const leftMs = this.#gapEndMs - clock.monotonic();
+    return leftMs >= 1 ? clock.sleep(leftMs) : undefined;
   }
 
   async #closeAll(closings: readonly Closing[]): Promise<StoreView> {
@@ -100,8 +124,14 @@ export class TimeCloser {
       const floor = floors.get(head.shard) ?? 0;
       return floor > settledTimestamp(head) ? { floor } : undefined;
     };
+    const { clock } = this.#manifest;
+    const beganMs = clock.monotonic();
     try {
-      return await changeShards(this.#manifest, keeper, patchOf);
+      const view = await changeShards(this.#manifest, keeper, patchOf);
+      const endedMs = clock.monotonic();
+      if (view.shards.length > 1 && this.#reads > closings.length && beganMs >= this.#gapEndMs - 1)
+        this.#gapEndMs = endedMs + Math.min(GAP_TIMES * (endedMs - beganMs), GAP_MS_MAX);
+      return view;
     } catch (cause) {
       // Closed or not, no row has changed, and whoever has asked may ask again.
       if (!isClorthoError(cause, 'CLORTHO_OUTCOME_UNKNOWN')) throw cause;

@@ -27,6 +27,8 @@ const TAKE_OVERS_MAX = 2;
 const BEATS_APART = 2 ** 20;
 /** A register is given up before its count is no safe integer any more. */
 const BEATS_MAX = 2 ** 52;
+/** What it takes beyond that of none to say how many pins there are. */
+const COUNT_BYTES_MAX = 4;
 
 /** See the module. */
 export class PinSession {
@@ -128,7 +130,7 @@ export class PinSession {
   /** Makes sure that a pin fits in the register, with all that are in it or on their way. */
   #checkRoom(pin: Pin): void {
     const pins = [...this.#pins.values(), pin];
-    const { length } = encodePins({ beat: Number.MAX_SAFE_INTEGER, ended: false, hold: false, pins });
+    const length = pins.reduce((sum, each) => sum + bytesOfPin(each), bytesWith([]) + COUNT_BYTES_MAX);
     if (length <= REGISTER_BYTES_MAX) return;
     const facts = `snapshots=${pins.length} bytes=${length} max=${REGISTER_BYTES_MAX}`;
     throw new ClorthoError('CLORTHO_INVALID', `too many snapshots are open in this process: ${facts}`);
@@ -294,6 +296,19 @@ export class PinSession {
     );
     return this.#lost;
   }
+}
+
+const bytesOfPins = new WeakMap<Pin, number>();
+
+/** Returns what a pin adds to a register. */
+function bytesOfPin(pin: Pin): number {
+  const bytes = bytesOfPins.get(pin) ?? bytesWith([pin]) - bytesWith([]);
+  bytesOfPins.set(pin, bytes);
+  return bytes;
+}
+
+function bytesWith(pins: readonly Pin[]): number {
+  return encodePins({ beat: Number.MAX_SAFE_INTEGER, ended: false, hold: false, pins }).length;
 }
 
 /** `undefined` if this cannot be read, which is no matter of a session that only looks for a place. */

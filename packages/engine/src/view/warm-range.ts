@@ -7,6 +7,7 @@
  * Invariants:
  * - Nothing is pushed out to make room: warming stops before a budget is full, tails, blocks and disk each for itself. But for what
  *   other processes left on disk and this one never asked for.
+ * - Calls take turns with a file, so that the later one finds what the earlier one has fetched.
  * - Files that vanish meanwhile are looked up again in a newer view, like those of a read.
  */
 import {
@@ -15,9 +16,12 @@ import {
   intersectIntervals,
   isEmptyInterval,
   type KeyInterval,
+  type Limiter,
+  limiter,
   throwIfAborted,
 } from '@clortho/base';
 import { type FileEntry, NO_FILES } from '@clortho/manifest';
+import type { Sst } from '@clortho/sst';
 import type { WarmOptions, WarmResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
@@ -89,7 +93,10 @@ async function warmFiles(
     if (!tables.hasRoomFor(file)) return 0;
     const sst = await tables.open(file, signal);
     return claimMemory(1)
-      ? sst.load(interval.start, interval.end, claimMemory, signal, () => pace.step())
+      ? turnsWith(sst).run(
+          () => sst.load(interval.start, interval.end, claimMemory, signal, () => pace.step()),
+          signal,
+        )
       : 0;
   };
 
@@ -114,6 +121,14 @@ async function warmFiles(
       view = await viewAfter(source, error, view, restarts, signal);
     }
   }
+}
+
+const turns = new WeakMap<Sst, Limiter>();
+
+function turnsWith(sst: Sst): Limiter {
+  const own = turns.get(sst) ?? limiter(1);
+  turns.set(sst, own);
+  return own;
 }
 
 /** Returns the files that a read of the newest state may ask for these keys, each object once. */

@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts';
 const COLLECTOR = 'engine/dist/maintenance/collect-garbage.js';
 const IDS = 'base/dist/ids.js';
 /** Where a pass reads the pins that count. */
-const READ_HELD = 'const pins = await this.#readHeld(pinned);';
+const READ_HELD = 'const pins = await this.#awaitPins(pinned, signal);';
 
 /** See the module. */
 export const GARBAGE_MUTANTS: readonly Mutant[] = [

@@ -6,7 +6,7 @@ const SNAPSHOT = 'engine/dist/snapshot/snapshot.js';
 const KNOWN_ROWS = 'engine/dist/read/known-rows.js';
 const PLAIN_LOOKUP = 'engine/dist/read/plain-lookup.js';
 const TIME_CLOSER = 'engine/dist/maintenance/time-closer.js';
-const CLOSING = 'return this.#closeOn(open, closing, signal);';
+const CLOSING = 'return this.#closeOn(open, closing, signal).finally(() => (this.#reads -= 1));';
 
 /** What a snapshot does when a file of it is gone. */
 const EXPIRED = `this.#check(undefined);

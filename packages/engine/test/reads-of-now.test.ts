@@ -1,0 +1,57 @@
+/** Reads as of now close their times, hundreds a second: writers go on beside them. On a virtual clock, 8 ms to the registers and back. */
+import { seededRandom } from '@clortho/base';
+import { virtualClock } from '@clortho/testkit';
+import { expect, it } from 'vitest';
+import { open, type Store } from '../src/index.ts';
+import { hookedRegisters, newBackends } from './support/backends.ts';
+import { withTime } from './support/with-time.ts';
+
+const KEYS = [...'abcdefgh'];
+
+/** Returns how long the slowest of some writes takes beside a read of some shard every millisecond, by the writer or by another handle. */
+async function slowestBeside(
+  reads: 'own' | 'foreign',
+  shards: number,
+  write: (store: Store, count: number) => Promise<unknown>,
+): Promise<number> {
+  const clock = virtualClock();
+  const backends = newBackends();
+  const random = seededRandom(1);
+  const registers = hookedRegisters(backends.registers, () => clock.sleep(3 + (random.uint32() % 3)));
+  const splits = KEYS.slice(1, shards);
+  const options = { ...backends, registers, clock, random, shards: splits, compaction: 'manual' } as const;
+  const measure = async (): Promise<number> => {
+    await using writer = await open('memory:', options);
+    await using other = await open('memory:', options);
+    const reader = reads === 'own' ? writer : other;
+    const gets: Promise<unknown>[] = [];
+    let slowestMs = 0;
+    let isOver = false;
+    const writeAll = async (): Promise<void> => {
+      for (let count = 0; count < 8; count += 1) {
+        await clock.sleep(100);
+        const beganMs = clock.monotonic();
+        await write(writer, count);
+        slowestMs = Math.max(slowestMs, clock.monotonic() - beganMs);
+      }
+    };
+    const writing = writeAll().finally(() => (isOver = true));
+    for (let ms = 0; !isOver && ms < 5000; ms += 1) {
+      gets.push(reader.get(KEYS[random.uint32() % shards] as string, { asOf: clock.now() }));
+      await clock.sleep(1);
+    }
+    await Promise.all([writing, ...gets]);
+    return slowestMs;
+  };
+  return withTime(clock, measure());
+}
+
+it('a write with a condition is not overtaken for ever by reads of its own handle', async () => {
+  const write = (store: Store, count: number) => store.put(`a${count}`, 'v', { ifAbsent: true });
+  expect(await slowestBeside('own', 1, write)).toBeLessThan(100);
+});
+
+it('a batch over all shards finds a gap between the reads of another handle', async () => {
+  const write = (store: Store) => store.write(KEYS.map((key) => ({ type: 'put', key, value: 'v' })));
+  expect(await slowestBeside('foreign', KEYS.length, write)).toBeLessThan(500);
+});
