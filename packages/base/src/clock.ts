@@ -47,7 +47,9 @@ function timeOfDay(): () => number {
     const wallMs = Date.now();
     const fineMs = originMs + performance.now();
     const aheadMs = fineMs - wallMs;
-    if (aheadMs >= 0 && aheadMs <= AHEAD_MS_MAX) return Math.round(fineMs * 1000);
+    // The process may have lost its processor between the two looks.
+    const isNear = aheadMs <= AHEAD_MS_MAX || fineMs - Date.now() <= AHEAD_MS_MAX;
+    if (aheadMs >= 0 && isNear) return Math.round(fineMs * 1000);
     originMs -= aheadMs;
     return wallMs * 1000;
   };

@@ -82,3 +82,13 @@ test.each([2 ** 31, 1e15, Number.POSITIVE_INFINITY])(
     await expect(sleep).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
   },
 );
+
+test('the time does not go back where the process is held up between its looks at two clocks', () => {
+  for (let round = 0; round < 20; round += 1) {
+    const before = systemClock.now();
+    const heldUp = vi.spyOn(Date, 'now').mockReturnValueOnce(Date.now() - 20);
+    const after = systemClock.now();
+    heldUp.mockRestore();
+    expect(after).toBeGreaterThanOrEqual(before);
+  }
+});

@@ -22,7 +22,7 @@ export class SharedRounds<T, Wish = undefined> {
   #waiting = new Set<Caller<Wish, T>>();
   #isRunning = false;
 
-  /** Creates rounds at rest; `work` must not throw at once. Before a round, what `pause` returns is waited for, which must not reject. */
+  /** Creates rounds at rest; `work` must not throw at once. Before a round, what `pause` returns is waited for, once. */
   constructor(work: (wishes: readonly Wish[]) => Promise<T>, pause?: () => Promise<void> | undefined) {
     this.#work = work;
     this.#pause = pause;
@@ -57,12 +57,15 @@ export class SharedRounds<T, Wish = undefined> {
   }
 
   #begin(): void {
-    const pause = this.#waiting.size === 0 ? undefined : this.#pause?.();
-    if (pause !== undefined) {
-      this.#isRunning = true;
-      void pause.then(() => this.#begin());
-      return;
-    }
+    this.#isRunning = this.#waiting.size > 0;
+    if (!this.#isRunning) return;
+    const pause = this.#pause?.();
+    const run = (): void => this.#run();
+    if (pause === undefined) run();
+    else pause.then(run, run);
+  }
+
+  #run(): void {
     const callers = [...this.#waiting];
     this.#waiting = new Set();
     this.#isRunning = callers.length > 0;

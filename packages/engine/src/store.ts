@@ -186,7 +186,7 @@ export class Store {
     });
     this.#refresher = new Refresher(this.#clock, keeper, options);
     this.#held = new HeldReader(manifest.registers, this.#clock);
-    this.#times = new TimeCloser(manifest, keeper, options.readOnly === true);
+    this.#times = new TimeCloser(manifest, keeper, options.readOnly === true, this.#stop.signal);
     this.#session = this.#newSession();
     this.#readerContext = {
       tables: this.#tables,

@@ -6,7 +6,7 @@ import { open, type Store } from '../src/index.ts';
 import { hookedRegisters, newBackends } from './support/backends.ts';
 import { withTime } from './support/with-time.ts';
 
-const KEYS = [...'abcdefgh'];
+const KEYS = 'abcdefgh'.split('');
 
 /** Returns how long the slowest of some writes takes beside a read of some shard every millisecond, by the writer or by another handle. */
 async function slowestBeside(
@@ -54,4 +54,40 @@ it('a write with a condition is not overtaken for ever by reads of its own handl
 it('a batch over all shards finds a gap between the reads of another handle', async () => {
   const write = (store: Store) => store.write(KEYS.map((key) => ({ type: 'put', key, value: 'v' })));
   expect(await slowestBeside('foreign', KEYS.length, write)).toBeLessThan(500);
+});
+
+/** Returns how many reads each of two callers makes in a second, one after the other, of a shard of its own. */
+async function readsOfTwo(hasRival: boolean): Promise<number[]> {
+  const clock = virtualClock();
+  const backends = newBackends();
+  const registers = hookedRegisters(backends.registers, (_, __, when) => when === 'before' && clock.sleep(4));
+  const options = {
+    ...backends,
+    registers,
+    clock,
+    shards: ['b'],
+    compaction: 'manual',
+    refreshMs: 1e9,
+  } as const;
+  const measure = async (): Promise<number[]> => {
+    await using store = await open('memory:', options);
+    await using rival = await open('memory:', options);
+    if (hasRival) await rival.put('a', 'v');
+    const endMs = clock.monotonic() + 1000;
+    const read = async (key: string): Promise<number> => {
+      let reads = 0;
+      for (; clock.monotonic() < endMs; reads += 1)
+        await clock.sleep(1).then(() => store.get(key, { asOf: clock.now() }));
+      return reads;
+    };
+    return await Promise.all([read('a'), read('b')]);
+  };
+  return withTime(clock, measure());
+}
+
+it('gaps cost little where no other process writes, and leave no reader out where one does', async () => {
+  expect(Math.min(...(await readsOfTwo(false)))).toBeGreaterThan(150);
+  const withRival = await readsOfTwo(true);
+  expect(Math.min(...withRival)).toBeGreaterThan(40);
+  expect(Math.max(...withRival)).toBeLessThan(100);
 });

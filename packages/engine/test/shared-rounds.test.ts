@@ -46,6 +46,14 @@ it('every caller is served by the first round that begins after it has asked, un
   );
 });
 
+it('a round waits for one pause, also if there is always another', async () => {
+  const rounds = new SharedRounds(
+    async () => 'done',
+    () => systemClock.sleep(1),
+  );
+  expect(await rounds.ask(undefined, AbortSignal.timeout(10_000))).toBe('done');
+});
+
 /** Returns a store of two shards whose swaps wait at a gate once it is set. */
 async function gatedStore() {
   const backends = newBackends();
@@ -84,6 +92,19 @@ describe('reads of times that are open', () => {
     await store.close();
   });
 
+  it('close nothing once the store is closed', async () => {
+    const { store, swaps, gate } = await gatedStore();
+    const now = systemClock.now();
+    const first = codeOf(() => store.get('a', { asOf: now - 500 }));
+    await gate.reached;
+    const second = codeOf(() => store.get('a', { asOf: now }));
+    await systemClock.sleep(20);
+    await store.close();
+    gate.open();
+    await first;
+    expect([await second, swaps.length]).toEqual(['CLORTHO_CLOSED', 1]);
+  });
+
   it('close nothing once they are given up', async () => {
     const { store, swaps, gate } = await gatedStore();
     const now = systemClock.now();
@@ -113,7 +134,7 @@ it('reads of many sets of shards share few swaps, and none waits for a shard tha
     swaps += 1;
     return isSlow && keys.includes(headKey(7)) ? gate.wait() : systemClock.sleep(5);
   });
-  const keys = [...'abcdefgh'];
+  const keys = 'abcdefgh'.split('');
   const options = { ...backends, registers, shards: keys.slice(1), compaction: 'manual' } as const;
   await using store = await open('memory:', options);
   isSlow = true;
@@ -141,7 +162,7 @@ it.each([0, 1, 2, 3, 4, 5, 6])(
     const store = await open('memory:', { ...backends, registers, compaction: 'manual' });
     const abort = new AbortController();
     let done = 0;
-    const puts = [...'abcd'].map((key) => store.put(key, 'v', { ifAbsent: true }));
+    const puts = 'abcd'.split('').map((key) => store.put(key, 'v', { ifAbsent: true }));
     const last = codeOf(() => store.put('e', 'v', { ifAbsent: true, signal: abort.signal }));
     const counted = puts.map((put) => put.then(() => (done += 1)));
     await puts[0];

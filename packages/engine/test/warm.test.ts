@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
-import { type Backends, hookedObjects, newBackends } from './support/backends.ts';
+import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
 
@@ -184,4 +184,19 @@ it('calls at the same time fetch what one does', async () => {
   await using store = await open('memory:', { ...quiet, ...scene });
   const gets = await getsOf(scene, () => alone.warm());
   expect(await getsOf(scene, () => Promise.all([store.warm(), store.warm(), store.warm()]))).toBe(gets);
+});
+
+it('a call does not wait for one that loads other keys of its file', async () => {
+  const scene = await newScene();
+  const gate = newGate();
+  let stalls = 0;
+  const objects = hookedObjects(scene.objects, (call) => call === 'get' && stalls-- > 0 && gate.wait());
+  await using store = await open('memory:', { ...quiet, ...scene, objects });
+  await store.warm({ gte: keyOf(0), lt: keyOf(1) });
+  stalls = 1;
+  const stalled = store.warm({ gte: keyOf(301), lt: keyOf(309) });
+  await gate.reached;
+  await store.warm({ gte: keyOf(0), lt: keyOf(1), signal: AbortSignal.timeout(10_000) });
+  gate.open();
+  await stalled;
 });

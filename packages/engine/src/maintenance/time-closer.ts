@@ -2,11 +2,11 @@
  * Closes the times that are read and not settled, so that nothing is committed at or below them any more.
  *
  * Invariants:
- * - Reads that wait for the same shards share a swap, to the highest of their times. None waits for a shard that it does not read, or hears
- *   of its failure.
+ * - Reads that wait for the same shards share a swap, to the highest of their times. None waits for the swap of a shard that it does not
+ *   read, or hears of its failure.
  * - However many reads there are, a commit waits for a few of their swaps at most.
  * - Swaps that follow each other closely leave gaps, on all shards at once: a commit of another process needs all of its shards to stand
- *   still for a round trip.
+ *   still for a round trip. A swap waits for one gap at most.
  * - No time is closed on a shard unless a read of that shard has asked for it.
  */
 import { ClorthoError, isClorthoError } from '@clortho/base';
@@ -28,29 +28,34 @@ const SETS_MAX = 2;
 /** A gap is so many times as long as the swap before it, and no longer than this. */
 const GAP_TIMES = 3;
 const GAP_MS_MAX = 100;
+/** For so long after a race was lost to another process, every swap leaves one; otherwise they are so many gaps apart, for one that has yet to win. */
+const RIVAL_MS = 5000;
+const GAPS_APART = 10;
 
 /** See the module. */
 export class TimeCloser {
   readonly #manifest: ManifestContext;
   readonly #keeper: ViewKeeper;
   readonly #isReadOnly: boolean;
+  readonly #stop: AbortSignal;
   /** By the number of a shard, or those of several. */
   readonly #rounds = new Map<number | string, SharedRounds<StoreView, Closing>>();
   /** Reads that wait for a swap, or are part of one. */
   #reads = 0;
   #gapEndMs = Number.NEGATIVE_INFINITY;
 
-  /** Creates one that has closed nothing; if it `isReadOnly`, it only looks whether others have. */
-  constructor(manifest: ManifestContext, keeper: ViewKeeper, isReadOnly: boolean) {
+  /** Creates one that has closed nothing; if it `isReadOnly`, it only looks whether others have. No swap begins after `stop`. */
+  constructor(manifest: ManifestContext, keeper: ViewKeeper, isReadOnly: boolean, stop: AbortSignal) {
     this.#manifest = manifest;
     this.#keeper = keeper;
     this.#isReadOnly = isReadOnly;
+    this.#stop = stop;
   }
 
   /**
    * Returns a view in which `timestamp` is settled on the shards that are read.
    *
-   * @throws {ClorthoError} `CLORTHO_INVALID` if it is read-only and cannot; `CLORTHO_UNAVAILABLE`, `CLORTHO_CONFLICT`, `CLORTHO_ABORTED`.
+   * @throws {ClorthoError} `CLORTHO_INVALID` if it is read-only and cannot; `CLORTHO_UNAVAILABLE`, `CLORTHO_CONFLICT`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
    */
   async close(timestamp: number, read: KeysRead, signal?: AbortSignal): Promise<StoreView> {
     const keeper = this.#keeper;
@@ -73,7 +78,8 @@ export class TimeCloser {
     closing: Closing,
     signal: AbortSignal | undefined,
   ): Promise<StoreView> {
-    const key = shards.length === 1 ? (shards[0] as number) : shards.toSorted().join();
+    const key =
+      shards.length === 1 ? (shards[0] as number) : shards.toSorted((left, right) => left - right).join();
     if (typeof key === 'number' || this.#hasRoomFor(key)) return this.#roundsOf(key).ask(closing, signal);
     const { view } = this.#keeper;
     const closeAlone = (shard: number): Promise<StoreView> => {
@@ -109,10 +115,20 @@ export class TimeCloser {
   #gap(): Promise<void> | undefined {
     const { clock } = this.#manifest;
     const leftMs = this.#gapEndMs - clock.monotonic();
-    return leftMs >= 1 ? clock.sleep(leftMs) : undefined;
+    return leftMs >= 1 ? clock.sleep(leftMs, this.#stop) : undefined;
+  }
+
+  /** Begins a gap if one is due after a swap that began at `beganMs`, and has just ended. */
+  #leaveGap(beganMs: number): void {
+    const nowMs = this.#manifest.clock.monotonic();
+    const gapMs = Math.min(GAP_TIMES * (nowMs - beganMs), GAP_MS_MAX);
+    const hasRival = nowMs - this.#keeper.lostAtMs < RIVAL_MS;
+    // A sleep may end a little early.
+    if (beganMs + 1 >= this.#gapEndMs + (hasRival ? 0 : GAPS_APART * gapMs)) this.#gapEndMs = nowMs + gapMs;
   }
 
   async #closeAll(closings: readonly Closing[]): Promise<StoreView> {
+    if (this.#stop.aborted) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
     const keeper = this.#keeper;
     let { map } = keeper.view;
     let floors = floorsOf(keeper.view, closings);
@@ -124,13 +140,10 @@ export class TimeCloser {
       const floor = floors.get(head.shard) ?? 0;
       return floor > settledTimestamp(head) ? { floor } : undefined;
     };
-    const { clock } = this.#manifest;
-    const beganMs = clock.monotonic();
+    const beganMs = this.#manifest.clock.monotonic();
     try {
       const view = await changeShards(this.#manifest, keeper, patchOf);
-      const endedMs = clock.monotonic();
-      if (view.shards.length > 1 && this.#reads > closings.length && beganMs >= this.#gapEndMs - 1)
-        this.#gapEndMs = endedMs + Math.min(GAP_TIMES * (endedMs - beganMs), GAP_MS_MAX);
+      if (view.shards.length > 1 && this.#reads > closings.length) this.#leaveGap(beganMs);
       return view;
     } catch (cause) {
       // Closed or not, no row has changed, and whoever has asked may ask again.

@@ -57,6 +57,7 @@ export class ViewKeeper {
   readonly #turns = new Map<number, Limiter>();
   #view: StoreView;
   #readAtMs: number;
+  #lostAtMs = Number.NEGATIVE_INFINITY;
   #wentBack: WentBack | undefined;
   /** Never two at a time: the older one could end last. */
   readonly #refreshes = new SharedRounds(() => this.#read());
@@ -81,6 +82,11 @@ export class ViewKeeper {
   /** When all heads were last read, by the monotonic clock. */
   get readAtMs(): number {
     return this.#readAtMs;
+  }
+
+  /** When another process last came before a {@link tryChange}, by the monotonic clock. */
+  get lostAtMs(): number {
+    return this.#lostAtMs;
   }
 
   /** The newest known view. */
@@ -120,7 +126,10 @@ export class ViewKeeper {
       const changes = changesOf(this.#view);
       if (changes.length === 0) return true;
       const prepared = await prepareChanges(this.#context, changes);
-      if (prepared === undefined || (await swapHeads(this.#context, prepared)) === 'lost') return false;
+      if (prepared === undefined || (await swapHeads(this.#context, prepared)) === 'lost') {
+        this.#lostAtMs = this.#context.clock.monotonic();
+        return false;
+      }
       this.publish(prepared.map(({ next }) => next));
       return true;
     });

@@ -7,17 +7,16 @@
  * Invariants:
  * - Nothing is pushed out to make room: warming stops before a budget is full, tails, blocks and disk each for itself. But for what
  *   other processes left on disk and this one never asked for.
- * - Calls take turns with a file, so that the later one finds what the earlier one has fetched.
+ * - A call waits for those that are loading some of its keys from a file, and finds what they have fetched.
  * - Files that vanish meanwhile are looked up again in a newer view, like those of a read.
  */
 import {
+  abortable,
   type Clock,
   compareBytes,
   intersectIntervals,
   isEmptyInterval,
   type KeyInterval,
-  type Limiter,
-  limiter,
   throwIfAborted,
 } from '@clortho/base';
 import { type FileEntry, NO_FILES } from '@clortho/manifest';
@@ -92,12 +91,9 @@ async function warmFiles(
   const bringToMemory = async (file: FileEntry): Promise<number> => {
     if (!tables.hasRoomFor(file)) return 0;
     const sst = await tables.open(file, signal);
-    return claimMemory(1)
-      ? turnsWith(sst).run(
-          () => sst.load(interval.start, interval.end, claimMemory, signal, () => pace.step()),
-          signal,
-        )
-      : 0;
+    const load = async (): Promise<number> =>
+      claimMemory(1) ? sst.load(interval.start, interval.end, claimMemory, signal, () => pace.step()) : 0;
+    return afterOthers(sst, interval, load, signal);
   };
 
   const done = new Set<string>();
@@ -123,12 +119,22 @@ async function warmFiles(
   }
 }
 
-const turns = new WeakMap<Sst, Limiter>();
+/** The loads that are under way in a file, with their keys. */
+const loading = new WeakMap<Sst, Map<Promise<number>, KeyInterval>>();
 
-function turnsWith(sst: Sst): Limiter {
-  const own = turns.get(sst) ?? limiter(1);
-  turns.set(sst, own);
-  return own;
+async function afterOthers(
+  sst: Sst,
+  interval: KeyInterval,
+  load: () => Promise<number>,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  const loads = loading.get(sst) ?? new Map<Promise<number>, KeyInterval>();
+  loading.set(sst, loads);
+  const others = [...loads].filter(([, keys]) => !isEmptyInterval(intersectIntervals(keys, interval)));
+  if (others.length > 0) await abortable(Promise.allSettled(others.map(([other]) => other)), signal);
+  const own = load();
+  loads.set(own, interval);
+  return own.finally(() => loads.delete(own));
 }
 
 /** Returns the files that a read of the newest state may ask for these keys, each object once. */

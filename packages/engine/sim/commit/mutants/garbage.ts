@@ -21,7 +21,10 @@ export const GARBAGE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'garbage collection deletes while everything is held',
-    edits: [{ file: COLLECTOR, find: 'if (pins.everything)', replace: 'if (false)' }],
+    edits: [
+      { file: COLLECTOR, find: 'if (pins.everything)', replace: 'if (false)' },
+      { file: COLLECTOR, find: 'if (!held.everything ||', replace: 'if (true ||' },
+    ],
     runsMax: 1500,
   },
   {
