@@ -1,4 +1,6 @@
 /** Memory that is used again, or freed, was nobody's any more. */
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { compareBytes, encodeUtf8, systemClock } from '@clortho/base';
 import { encodeBatch, PUT, Sst } from '@clortho/sst';
 import fc from 'fast-check';
@@ -6,6 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { open } from '../src/index.ts';
 import { BatchMemory } from '../src/input/batch-memory.ts';
 import { OpenFile } from '../src/view/open-file.ts';
+import { newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 
 describe('the memory of batches', () => {
@@ -83,5 +86,24 @@ it('large batches of several writers are all there after merges of every size, a
     expect(right).toBe(count);
   }
   expect((await store.stats()).compaction.failures).toBe(0);
+  await store.close();
+});
+
+it('a store that is closed keeps no blocks, although its handle is kept', async () => {
+  setFlagsFromString('--expose-gc');
+  const heldMiB = async (): Promise<number> => {
+    for (let round = 0; round < 3; round += 1) {
+      (runInNewContext('gc') as () => void)();
+      await systemClock.sleep(20);
+    }
+    return process.memoryUsage().arrayBuffers / 2 ** 20;
+  };
+  const store = await open('memory:', { ...newBackends(), compaction: 'manual' });
+  const value = noise(1, 40_000);
+  await store.write(Array.from({ length: 1000 }, (_, row) => ({ type: 'put', key: `${row}`, value })));
+  await store.warm();
+  const before = await heldMiB();
+  await store.close();
+  expect(before - (await heldMiB())).toBeGreaterThan(30);
   await store.close();
 });

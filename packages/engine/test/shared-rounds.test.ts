@@ -8,6 +8,7 @@ import { open, type Store } from '../src/index.ts';
 import { SharedRounds } from '../src/shared-rounds.ts';
 import { codeOf, text } from './support/answers.ts';
 import { type Gate, hookedRegisters, newBackends, newGate } from './support/backends.ts';
+import { withTime } from './support/with-time.ts';
 
 it('every caller is served by the first round that begins after it has asked, unless it gives up before', async () => {
   const caller = fc.record({ atMs: fc.nat(40), abortMs: fc.option(fc.nat(15)) });
@@ -90,6 +91,30 @@ describe('reads of times that are open', () => {
     expect(swaps).toHaveLength(2);
     expect(await floorsOf(store)).toEqual([now, other]);
     await store.close();
+  });
+
+  it('are closed on the parts of a shard that another process has split', async () => {
+    const options = { ...newBackends(), refreshMs: 1e9, compaction: 'manual' } as const;
+    await using store = await open('memory:', options);
+    await using other = await open('memory:', options);
+    await other.splitShard(0, 'm');
+    const now = systemClock.now();
+    await store.get('z', { asOf: now });
+    expect(await floorsOf(store)).toEqual([0, now]);
+  });
+
+  it('are unavailable where nobody knows what became of the swap', async () => {
+    const backends = newBackends();
+    let isDown = false;
+    const registers = hookedRegisters(backends.registers, (call) => {
+      if (isDown)
+        throw new ClorthoError(call === 'swap' ? 'CLORTHO_OUTCOME_UNKNOWN' : 'CLORTHO_UNAVAILABLE', 'down');
+    });
+    const clock = virtualClock();
+    await using store = await open('memory:', { ...backends, registers, clock, compaction: 'manual' });
+    isDown = true;
+    const read = codeOf(() => store.get('a', { asOf: clock.now() }));
+    expect(await withTime(clock, read, 100)).toBe('CLORTHO_UNAVAILABLE');
   });
 
   it('close nothing once the store is closed', async () => {

@@ -2,7 +2,7 @@
  * What the writes of a transaction make of the keys of one family.
  *
  *     keys       b     d           m         each with its effect
- *     deleted       [c ──── g)  [k ── p)     apart from each other; the keys within were written later
+ *     deleted       [c ──── g)  [k ── p)     disjoint; the keys within were written later
  */
 import type { KeyInterval } from '@clortho/base';
 import { keyOf, LAST_TEXT, textOf } from './key-text.ts';
@@ -62,8 +62,6 @@ export class FamilyWrites {
     this.#keys.delete(low, high);
     const [first, last] = [this.#deleted.floor(low), this.#deleted.floor(high)];
     const joined = { text: covers(first, low) ? first.text : low, end: covers(last, high) ? last.end : high };
-    const before = this.#deleted.below(joined.text);
-    if (before?.end === joined.text) joined.text = before.text;
     this.#deleted.delete(joined.text, joined.end);
     this.#deleted.set(joined);
   }
