@@ -21,7 +21,7 @@ import { GROUP_BEGUN } from './messages.ts';
 import { RegisterFile } from './register-file.ts';
 import { sameFileCheck } from './same-file.ts';
 import { swapQueue } from './swap-queue.ts';
-import { type StartWorker, type ThreadLink, threadLink } from './thread-link.ts';
+import { type StartWorker, type ThreadLink, type ThreadState, threadLink } from './thread-link.ts';
 
 /** The registers of one file. Every call ends within the time-out. */
 export interface LmdbThread {
@@ -39,8 +39,10 @@ export interface LmdbThread {
   swap(changes: readonly RegisterChange[], signal: AbortSignal | undefined): Promise<SwapResult>;
   /** Resolves when every swap has ended. */
   drained(): Promise<void>;
-  /** Resolves when nothing that was given up is still with the thread; `undefined` if that is now. */
-  blocked(): Promise<void> | undefined;
+  /** What the thread is doing; one that was not started is idle. */
+  state(): ThreadState;
+  /** Resolves when the state of a thread that is not idle may be another. */
+  changed(): Promise<void>;
   /** Closes the file and ends the thread. */
   end(): Promise<void>;
 }
@@ -87,10 +89,10 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
       }
     }
   };
-  const queue = swapQueue(path, clock, limits, groupState, async (swaps, signal) => {
+  const queue = swapQueue(path, clock, limits, groupState, async (swaps) => {
     isSwapping = true;
     try {
-      return await living().call({ kind: 'swap', swaps }, { signal, patient: true });
+      return await living().call({ kind: 'swap', swaps }, { patient: true });
     } finally {
       isSwapping = false;
     }
@@ -129,7 +131,8 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
       return queue.swap(changes, signal);
     },
     drained: () => queue.drained(),
-    blocked: () => link?.blocked(),
+    state: () => link?.state() ?? 'idle',
+    changed: async () => link?.changed(),
     async end() {
       ended.abort();
       await link?.end();

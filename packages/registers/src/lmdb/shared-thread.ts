@@ -7,6 +7,7 @@
  *
  * Invariants:
  * - A file has at most one thread that has it open.
+ * - Once the last store is closed, nothing touches the directory, unless a call was overdue.
  */
 import { mkdir, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -16,7 +17,7 @@ import { type LmdbThread, type LmdbThreadOptions, lmdbThread } from './lmdb-thre
 /** A share of a thread. */
 export interface ThreadShare {
   readonly thread: LmdbThread;
-  /** Gives the share back; the last one ends the thread once its swaps have ended. */
+  /** Gives the share back; the last one ends the thread once its calls have ended. */
   release(): Promise<void>;
 }
 
@@ -71,10 +72,11 @@ async function release(path: string, shared: Shared): Promise<void> {
 async function endUnused(path: string, shared: Shared): Promise<void> {
   const { thread } = shared;
   if (shared.shares > 0 || sharedByPath.get(path) !== shared) return;
-  const blocked = thread.blocked();
-  if (blocked !== undefined) {
-    const retry = (): Promise<void> => endUnused(path, shared);
-    blocked.then(retry).catch(() => undefined); // Ending never rejects.
+  const state = thread.state();
+  if (state !== 'idle') {
+    const later = thread.changed().then(() => endUnused(path, shared));
+    if (state === 'busy') return later;
+    later.catch(() => undefined); // Ending never rejects.
     return;
   }
   sharedByPath.delete(path);

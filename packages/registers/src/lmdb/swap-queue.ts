@@ -22,10 +22,9 @@ import type { Deadlines } from './deadlines.ts';
 import { decodeFailure, GROUP_WAITING, GROUP_WITHDRAWN, moveGroup, type SwapOutcome } from './messages.ts';
 import { lockedError } from './thread-link.ts';
 
-/** Sends a group to the thread; `null` if it was withdrawn, which `signal` tells. Rejects only if the thread ended. */
+/** Sends a group to the thread; `null` if it was withdrawn. Rejects only if the thread ended. */
 export type SendGroup = (
   swaps: readonly (readonly RegisterChange[])[],
-  signal: AbortSignal,
 ) => Promise<readonly SwapOutcome[] | null>;
 
 /** Swaps that wait for their turn. */
@@ -62,7 +61,6 @@ export function swapQueue(
 ): SwapQueue {
   let waiting = new Set<Swap>();
   let group = new Set<Swap>();
-  let withdrawal = new AbortController();
   let sending = false;
   let bytesQueued = 0;
   const running = new Set<Promise<unknown>>();
@@ -81,14 +79,10 @@ export function swapQueue(
   const pump = async (): Promise<void> => {
     while (waiting.size > 0) {
       group = takeGroup();
-      withdrawal = new AbortController();
       const sent = [...group];
       Atomics.store(groupState, 0, GROUP_WAITING);
       try {
-        const outcomes = await send(
-          sent.map(({ changes }) => changes),
-          withdrawal.signal,
-        );
+        const outcomes = await send(sent.map(({ changes }) => changes));
         for (const [index, swap] of sent.entries()) {
           const outcome = outcomes?.[index];
           if (outcome !== undefined && group.has(swap)) swap.end(outcome);
@@ -117,7 +111,6 @@ export function swapQueue(
       group.delete(swap);
       waiting = new Set([...group, ...waiting]);
       group = new Set();
-      withdrawal.abort();
       swap.end(error);
     } else if (unknown !== undefined) {
       swap.end(unknown());

@@ -6,7 +6,8 @@
  *
  * Invariants:
  * - Every call settles: by its answer, its deadline or signal, or the end of the thread.
- * - The thread keeps the process alive only while a call waits, through the timer of its deadline.
+ * - Only a deadline that has passed tells that the thread is held up; a call that was aborted keeps its own.
+ * - The thread keeps the process alive only while it has a call that is not overdue, through the timer of its deadline.
  */
 import { existsSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
@@ -22,6 +23,9 @@ import {
   type ThreadStart,
 } from './messages.ts';
 
+/** Whether a thread has calls, aborted ones too, and whether one of them is past its deadline. */
+export type ThreadState = 'idle' | 'busy' | 'blocked';
+
 /** A running LMDB thread. */
 export interface ThreadLink {
   /** False once the thread has ended, or is about to: it answers no new call. */
@@ -33,8 +37,10 @@ export interface ThreadLink {
    *   or too many calls wait; `CLORTHO_ABORTED`. For a swap none of these but the thread's own answer decides.
    */
   call<R extends ThreadRequest>(request: R, limits?: CallLimits): Promise<ThreadResults[R['kind']]>;
-  /** Resolves when no call that was given up is still with the thread; `undefined` if that is now. */
-  blocked(): Promise<void> | undefined;
+  /** What the thread is doing. */
+  state(): ThreadState;
+  /** Resolves with the next answer, or the next deadline that passes. */
+  changed(): Promise<void>;
   /** Closes the file and ends the thread; resolves when it has ended or the deadline passes. */
   end(): Promise<void>;
 }
@@ -42,7 +48,7 @@ export interface ThreadLink {
 /** What ends a call early. */
 export interface CallLimits {
   readonly signal?: AbortSignal | undefined;
-  /** Waits for the answer or the end of the thread; the signal only says that the call was given up elsewhere. */
+  /** Waits for the answer or the end of the thread, beyond its deadline. */
   readonly patient?: boolean | undefined;
 }
 
@@ -76,7 +82,7 @@ function workerUrl(): URL {
 
 interface Call {
   readonly settle: (reply: ThreadReply) => void;
-  /** Given up, and still with the thread. */
+  /** Past its deadline, and still with the thread. */
   overdue: boolean;
 }
 
@@ -97,9 +103,7 @@ export function threadLink(
   let cause: unknown;
   const ended = new Promise<void>((resolve) => worker.once('exit', () => resolve()));
 
-  const setOverdue = (change: 1 | -1): void => {
-    overdue += change;
-    if (overdue > 0) return;
+  const tellChange = (): void => {
     for (const resolve of waiters) resolve();
     waiters.clear();
   };
@@ -107,8 +111,9 @@ export function threadLink(
     const call = calls.get(id);
     if (call === undefined) return;
     calls.delete(id);
-    if (call.overdue) setOverdue(-1);
+    if (call.overdue) overdue -= 1;
     call.settle(reply);
+    tellChange();
   };
   const lose = (error: unknown): void => {
     alive = false;
@@ -143,21 +148,21 @@ export function threadLink(
       lastId += 1;
       const id = lastId;
       const giveUp = (error: ClorthoError): void => {
-        release();
-        entry.overdue = true;
-        setOverdue(1);
-        if (!patient) reject(error);
+        removeAbortListener(signal, onAbort);
+        reject(error);
       };
       const onAbort = (): void => giveUp(abortedError(signal));
-      const clearDeadline = patient ? undefined : limits.set(() => giveUp(lockedError(start.path)));
-      const release = (): void => {
-        clearDeadline?.();
-        removeAbortListener(signal, onAbort);
-      };
+      const clearDeadline = limits.set(() => {
+        entry.overdue = true;
+        overdue += 1;
+        if (!patient) giveUp(lockedError(start.path));
+        tellChange();
+      });
       const entry: Call = {
         overdue: false,
         settle: (reply) => {
-          release();
+          clearDeadline();
+          removeAbortListener(signal, onAbort);
           if ('failure' in reply) reject(decodeFailure(reply.failure));
           else resolve(reply.result as never);
         },
@@ -173,7 +178,11 @@ export function threadLink(
       return alive;
     },
     call,
-    blocked: () => (overdue === 0 ? undefined : new Promise((resolve) => waiters.add(resolve))),
+    state() {
+      if (overdue > 0) return 'blocked';
+      return calls.size > 0 ? 'busy' : 'idle';
+    },
+    changed: () => new Promise((resolve) => waiters.add(resolve)),
     async end() {
       worker.ref(); // The process waits for the end of a thread that it ends itself.
       if (alive) await call({ kind: 'close' }).catch(() => undefined);

@@ -178,6 +178,21 @@ test('a store closes in time while the lock is held, and can be opened again', a
   expect(await swap(again, 'c')).toEqual({ applied: true });
 });
 
+test('a store closes in time while the lock is held and all its calls were aborted', async () => {
+  const directory = await temporaryDirectory();
+  const store = await lmdbRegisterStore(directory, { create: true, timeoutMs: TIMEOUT_MS });
+  const holder = await holdLock(directory, 'stop');
+  const abort = new AbortController();
+  const aborted = codeOf(store.compareAndSwap([{ key: 'a', expect: 0, value }], { signal: abort.signal }));
+  await systemClock.sleep(50);
+  abort.abort();
+  expect(await aborted).toBe('CLORTHO_ABORTED');
+  await store.close();
+  const again = await openStore(directory);
+  holder.kill('SIGCONT');
+  expect(await swap(again, 'a')).toEqual({ applied: true });
+});
+
 test('a process ends by itself, closed or not, and leaves the lock to others', async () => {
   const directory = await temporaryDirectory();
   for (const [how, exit] of [

@@ -5,11 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import type { Worker } from 'node:worker_threads';
 import { isClorthoError } from '@clortho/base';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { registerStoreConformance } from '../../src/conformance.ts';
 import { checkLmdbFile } from '../../src/lmdb/file.ts';
 import { lmdbRegisterStore } from '../../src/lmdb/lmdb.ts';
+import type { RegisterStore } from '../../src/register-store.ts';
 
 let root = '';
 let directories = 0;
@@ -235,3 +237,25 @@ it.each(['deleted', 'replaced'])(
     await (await lmdbRegisterStore(directory, { create: true })).close();
   },
 );
+
+describe('a store that is closed while its thread starts', () => {
+  const change = [{ key: 'a', expect: 0, value: new Uint8Array(3) }];
+  const calls: Record<string, (store: RegisterStore, signal: AbortSignal) => Promise<unknown>> = {
+    list: (store, signal) => store.list('', { signal })[Symbol.asyncIterator]().next(),
+    swap: (store, signal) => store.compareAndSwap(change, { signal }),
+  };
+
+  it.each(Object.entries(calls))('has no thread afterwards, although a %s was aborted', async (_, call) => {
+    const directory = freshDirectory();
+    await (await lmdbRegisterStore(directory, { create: true })).close();
+    const store = await lmdbRegisterStore(directory, { timeoutMs: 20_000 });
+    const started = once(process, 'worker') as Promise<[Worker]>;
+    const abort = new AbortController();
+    const aborted = expect(call(store, abort.signal)).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
+    const [worker] = await started;
+    abort.abort();
+    await aborted;
+    await store.close();
+    expect(worker.threadId).toBe(-1);
+  });
+});
