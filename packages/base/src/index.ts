@@ -9,6 +9,7 @@ export {
   throwIfAborted,
   withEither,
 } from './abort.ts';
+export { allEnded } from './all-ended.ts';
 export { type Budget, budget } from './budget.ts';
 export {
   compareBytes,

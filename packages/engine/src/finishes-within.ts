@@ -25,10 +25,3 @@ async function sleepAwake(clock: Clock, ms: number, signal: AbortSignal): Promis
     left -= SLICE_MS;
   } while (left > 0);
 }
-
-/** Waits until all have ended, whatever becomes of each; throws what the first of those threw that failed. */
-export async function allEnded(works: readonly Promise<unknown>[]): Promise<void> {
-  for (const outcome of await Promise.allSettled(works)) {
-    if (outcome.status === 'rejected') throw outcome.reason;
-  }
-}

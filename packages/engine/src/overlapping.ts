@@ -1,5 +1,5 @@
 /** Work on many things of which several may wait at the same time. */
-import { allEnded } from './finishes-within.ts';
+import { allEnded } from '@clortho/base';
 
 /**
  * Calls `work` for 0 to `count - 1`, in order, with `atOnce` of the calls under way at most. After one has failed none is begun any

@@ -12,6 +12,7 @@
  */
 import {
   abortable,
+  allEnded,
   type Clock,
   ClorthoError,
   EMPTY_BYTES,
@@ -49,7 +50,7 @@ import { type CommitRequest, Committer } from './commit/committer.ts';
 import { conditionOf } from './commit/condition.ts';
 import { HeadRoom } from './commit/head-room.ts';
 import { FamilyHandle } from './family-handle.ts';
-import { allEnded, finishesWithin } from './finishes-within.ts';
+import { finishesWithin } from './finishes-within.ts';
 import { parseBatch } from './input/batch.ts';
 import { BatchMemory } from './input/batch-memory.ts';
 import { owned, ownedKeyBytes } from './input/bytes.ts';

@@ -6,7 +6,7 @@
  * Invariants:
  * - The outputs have the rows that {@link RowSteps} would give them.
  */
-import { copyBytes, invariant } from '@clortho/base';
+import { allEnded, copyBytes, invariant } from '@clortho/base';
 import {
   BLOCK,
   BLOCKED,
@@ -108,9 +108,7 @@ export class PlainSteps implements MergeSteps {
 
   async load(signal: AbortSignal | undefined): Promise<void> {
     const waiting = this.#waiting;
-    // All that are asked are waited for: nothing goes on behind the back of who is told of a failure.
-    const loads = await Promise.allSettled(waiting.map((lane) => this.#lane(lane).load(signal)));
-    for (const load of loads) if (load.status === 'rejected') throw load.reason;
+    await allEnded(waiting.map((lane) => this.#lane(lane).load(signal)));
     this.#waiting = [];
     for (const lane of waiting) this.#feed(lane);
   }

@@ -10,9 +10,8 @@
  * - Those that wait for the same block share one load, however small the cache is.
  * - No more than {@link GETS_IN_FLIGHT_MAX} loads are on their way; once a call has failed, none is.
  */
-import { abortable, type Clock, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
+import { abortable, allEnded, type Clock, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
 import { BLOCKED, sortKeysInSteps } from '@clortho/sst';
-import { allEnded } from '../finishes-within.ts';
 import { overlapping } from '../overlapping.ts';
 import { Pace } from '../pace.ts';
 import { Lookup, type LookupTarget } from './lookup.ts';

@@ -11,7 +11,7 @@
  * - Rows come in key order (reversed with `reverse`), each key at most once. Current is trusted to have one row per key, also across blocks.
  * - A row that is gathered is what a point lookup at the same time finds, unless files or blocks were skipped by their statistics.
  */
-import { abortable, isEmptyInterval, type KeyInterval, keyInterval } from '@clortho/base';
+import { abortable, allEnded, isEmptyInterval, type KeyInterval, keyInterval } from '@clortho/base';
 import {
   collectGroup,
   collectGroupBackward,
@@ -21,7 +21,6 @@ import {
   type VersionRules,
 } from '@clortho/compaction';
 import { BLOCKED, END, MERGE, ROW, type Step } from '@clortho/sst';
-import { allEnded } from '../finishes-within.ts';
 import type { GatheredRows } from './gathered-rows.ts';
 import { HiddenKeys } from './hidden-keys.ts';
 import type { KnownGaps } from './known-gaps.ts';

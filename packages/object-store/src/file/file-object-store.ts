@@ -6,10 +6,13 @@
  * Invariants:
  * - A blob appears whole, under its name, only after its bytes are on disk.
  * - `ifAbsent` never replaces: `link` fails if the name exists, whoever else is writing.
+ * - Once the store is closed, it changes nothing in the directory, unless the disk was too slow to wait for.
  */
 import { link, rename, stat, unlink } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import {
+  abortable,
+  allEnded,
   type Clock,
   ClorthoError,
   type Random,
@@ -17,6 +20,7 @@ import {
   systemRandom,
   throwIfAborted,
 } from '@clortho/base';
+import { cleanUps } from '../backend/clean-ups.ts';
 import { absentError, presentError, rangeEnd, storeOver, zeroCounters } from '../backend/object-backend.ts';
 import { NO_GET, places } from '../backend/places.ts';
 import type { ObjectEntry, ObjectStore } from '../object-store.ts';
@@ -59,6 +63,13 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
   const openFiles = new OpenFiles(clock, (key) => blobPath(root, key));
   const files = new NewFiles(options.random ?? systemRandom);
   const inPlace = places(options.concurrency ?? 32);
+  const changes = cleanUps(clock);
+
+  /** Returns a change of the directory, for which closing waits as well as its caller. */
+  const beforeClose = (change: Promise<void>): Promise<void> => {
+    changes.begin((signal) => abortable(change, signal).catch(() => undefined)); // Its caller is told.
+    return change;
+  };
 
   /** Runs `task` in a place, and turns what it throws into a Clortho error. */
   const run = <T>(path: string, signal: AbortSignal | undefined, task: () => Promise<T>): Promise<T> =>
@@ -102,6 +113,17 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
     if (ifAbsent) await unlink(temporary).catch(() => undefined);
   };
 
+  const removeAll = async (keys: readonly string[], signal: AbortSignal | undefined): Promise<void> => {
+    counters.deletes += 1;
+    await run(root, signal, () => tree.checkRoot());
+    for (let from = 0; from < keys.length; from += DELETES_AT_ONCE) {
+      const some = keys.slice(from, from + DELETES_AT_ONCE);
+      const paths = some.map((key) => blobPath(root, key));
+      await allEnded(paths.map((path) => run(path, signal, () => remove(path))));
+      for (const key of some) openFiles.forget(key);
+    }
+  };
+
   return storeOver({
     name,
     counters,
@@ -109,7 +131,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
     isLocal: true,
     put: (key, bytes, ifAbsent, signal) => {
       const path = blobPath(root, key);
-      return run(path, signal, async () => {
+      const put = run(path, signal, async () => {
         counters.puts += 1;
         counters.bytesPut += bytes.length;
         try {
@@ -125,6 +147,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
           openFiles.forget(key);
         }
       });
+      return beforeClose(put);
     },
     async get(key, { offset, length, lane, signal }) {
       const endOf = (size: number): number => rangeEnd(key, size, offset, length);
@@ -155,16 +178,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
         }
       });
     },
-    delete: async (keys, signal) => {
-      counters.deletes += 1;
-      await run(root, signal, () => tree.checkRoot());
-      for (let from = 0; from < keys.length; from += DELETES_AT_ONCE) {
-        const some = keys.slice(from, from + DELETES_AT_ONCE);
-        const paths = some.map((key) => blobPath(root, key));
-        await Promise.all(paths.map((path) => run(path, signal, () => remove(path))));
-        for (const key of some) openFiles.forget(key);
-      }
-    },
+    delete: (keys, signal) => beforeClose(removeAll(keys, signal)),
     async *list(prefix, after, signal) {
       counters.lists += 1;
       await run(root, signal, () => tree.checkRoot());
@@ -175,6 +189,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
       }
     },
     async close() {
+      await changes.close();
       await Promise.all([files.close(), openFiles.close()]);
     },
   });

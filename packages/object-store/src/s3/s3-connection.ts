@@ -26,8 +26,8 @@ import {
   throwIfAborted,
   withEither,
 } from '@clortho/base';
+import { type CleanUps, cleanUps } from '../backend/clean-ups.ts';
 import { type Lane, NO_GET, places } from '../backend/places.ts';
-import { type CleanUps, cleanUps } from './clean-ups.ts';
 import { type S3Place, s3Error } from './s3-error.ts';
 import { isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
 import { S3_RETRY_DEFAULT, type S3ObjectStoreOptions } from './s3-options.ts';

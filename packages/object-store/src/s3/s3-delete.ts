@@ -1,4 +1,5 @@
 /** Deleting from S3, a thousand keys a request. */
+import { allEnded } from '@clortho/base';
 import type { ObjectCounters } from '../object-store.ts';
 import type { S3Connection } from './s3-connection.ts';
 import { KeyFailedError } from './s3-failure.ts';
@@ -19,8 +20,7 @@ export async function deleteKeys(
   for (let start = 0; start < many.length; start += KEYS_PER_REQUEST) {
     requests.push(deleteMany(connection, counters, many.slice(start, start + KEYS_PER_REQUEST), signal));
   }
-  const outcomes = await Promise.allSettled(requests);
-  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  await allEnded(requests);
 }
 
 function deleteOne(

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import { mkdir, readdir, rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { seededRandom, systemClock } from '@clortho/base';
@@ -97,6 +98,22 @@ test('puts leave no temporary files, whether they win, lose or are aborted', asy
   await store.close();
   await last;
   expect(await readdir(join(directory, '.tmp'))).toEqual([]);
+});
+
+test('nothing changes in the directory once the store is closed', async () => {
+  const directory = await temporaryDirectory();
+  const keys = Array.from({ length: 300 }, (_, index) => `k${index}`);
+  const writer = fileObjectStore(directory);
+  const puts = Promise.all(keys.map((key) => writer.put(key, bytesOf('v'))));
+  await writer.close();
+  expect(readdirSync(directory, { recursive: true })).toHaveLength(keys.length + 1);
+  await puts;
+
+  const collector = fileObjectStore(directory);
+  const deleted = collector.delete(keys);
+  await collector.close();
+  expect(readdirSync(directory)).toEqual(['.tmp']);
+  await deleted;
 });
 
 test('a file made ahead that somebody removed is made again', async () => {

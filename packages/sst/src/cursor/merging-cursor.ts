@@ -18,7 +18,7 @@
  * Most comparisons are of two numbers; see key-stem.ts. When the tree is built, a stem is found. A key without it is beyond all that
  * have it: infinity. When the winner is beyond, so is everyone, and the tree is built again with a new stem.
  */
-import { compareSlices, invariant, throwIfAborted } from '@clortho/base';
+import { allEnded, compareSlices, invariant, throwIfAborted } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import type { ChosenRows } from '../block/chosen-rows.ts';
 import { BLOCKED, END, ROW, type RowCursor, type RowKind, type Step } from '../row.ts';
@@ -222,8 +222,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     const loaders = Array.from({ length: Math.min(blocked.length, LOADS_MAX) }, () =>
       this.#loadEach(blocked, signal),
     );
-    for (const result of await Promise.allSettled(loaders))
-      if (result.status === 'rejected') throw result.reason;
+    await allEnded(loaders);
     return this.#settle();
   }
 
