@@ -68,7 +68,13 @@ describe('writes to a place where compaction has fallen behind', () => {
     expect(second).toBeGreaterThan(2 * first);
     const stopped = store.put('last', 'v');
     expect(await isDoneWithin(clock, stopped, 5000)).toBe(false);
-    expect((await store.stats()).backPressure).toMatchObject({ load: 1, delays: 7, stops: 0, refusals: 0 });
+    expect((await store.stats()).backPressure).toMatchObject({
+      load: 1,
+      delays: 7,
+      stops: 1,
+      stopMs: 5000,
+      refusals: 0,
+    });
     // What is waited for shows.
     const [job] = (await store.stats()).compaction.running;
     const merging = { family: 'default', reason: '4 of too many delta runs', rowsRead: 0, rowsTotal: 4 };
@@ -82,6 +88,17 @@ describe('writes to a place where compaction has fallen behind', () => {
     expect(await rowsOf(store.scan())).toHaveLength(9);
     await store.close();
     expect(clock.pending).toBe(0);
+  });
+
+  it('leave no load behind once it has caught up, although nobody writes any more', async () => {
+    const gate = newGate();
+    const { store, clock } = await storeWith(() => gate.wait());
+    await write(store, clock, 12, 10);
+    expect((await store.stats()).backPressure.load).toBeGreaterThan(0);
+    gate.open();
+    await store.compact();
+    expect((await store.stats()).backPressure.load).toBe(0);
+    await store.close();
   });
 
   it('are refused if it does not catch up, may be aborted, and leave other families alone', async () => {

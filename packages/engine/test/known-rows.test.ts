@@ -40,6 +40,17 @@ describe('what is known of rows', () => {
     await store.close();
   });
 
+  it('takes a version of the past that is read again, and counts no row as a hit that gave no answer', async () => {
+    await using store = await open('memory:', quiet);
+    for (const timestamp of [10, 20]) await store.put('k', `at ${timestamp}`, { timestamp });
+    await store.get('k');
+    const hits: number[] = [];
+    for (let read = 0; read < 3; read += 1)
+      hits.push(await hitsWhile(store, () => store.get('k', { asOf: 19 })));
+    expect(hits).toEqual([0, 0, 1]);
+    expect((await store.stats()).rowCache.misses).toBe(3);
+  });
+
   it('does not answer below the horizon', async () => {
     const store = await open('memory:', quiet);
     await store.put('k', 'at 10', { timestamp: 10 });

@@ -107,3 +107,27 @@ it('a store that is closed keeps no blocks, although its handle is kept', async 
   expect(before - (await heldMiB())).toBeGreaterThan(30);
   await store.close();
 });
+
+it('files that went with the split of their shard leave the caches', async () => {
+  const options = { ...newBackends(), compaction: 'manual', refreshMs: 1e9, tuning: { threads: 0 } } as const;
+  await using writer = await open('memory:', options);
+  const keys = Array.from({ length: 1000 }, (_, row) => `k${row}`);
+  await writer.write(keys.map((key, row) => ({ type: 'put', key, value: noise(row, 500) })));
+  await writer.compact();
+  await using reader = await open('memory:', options);
+  await reader.getMany(keys);
+  const held = async (): Promise<number[]> => {
+    await reader.get('absent', { atLeast: 'latest' });
+    const { blockCache, openFiles } = await reader.stats();
+    return [blockCache.bytes, openFiles.entries];
+  };
+  const before = await held();
+  await writer.splitShard(0, 'k5');
+  expect(await held()).toEqual(before); // Both halves have the file.
+  await writer.splitShard(1, 'k2');
+  await writer.splitShard(2, 'k7');
+  const { timestamp } = await writer.write([{ type: 'deleteRange', start: 'a', end: 'z' }]);
+  await writer.compact();
+  await writer.truncateHistory(timestamp);
+  expect(await held()).toEqual([0, 0]);
+});

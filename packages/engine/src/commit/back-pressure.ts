@@ -29,7 +29,7 @@ export interface BackPressureStats {
   /** Commits that were delayed, and for how long in all. */
   readonly delays: number;
   readonly delayMs: number;
-  /** Commits that were stopped until compaction caught up, and for how long in all. */
+  /** Commits that were stopped until compaction caught up, and for how long in all; one that still is, too. */
   readonly stops: number;
   readonly stopMs: number;
   /** Commits that were refused because it did not. */
@@ -87,6 +87,8 @@ export class BackPressure {
   readonly #loads = new WeakMap<FamilyFiles, LoadedFamily>();
   readonly #loadedFamilies = new WeakMap<ShardFiles, readonly LoadedFamily[]>();
   #resume: (() => void) | undefined;
+  /** When the commit began to wait that is stopped now. */
+  #stoppedAtMs: number | undefined;
   #stats: BackPressureStats = { load: 0, delays: 0, delayMs: 0, stops: 0, stopMs: 0, refusals: 0 };
 
   /** Begins without having delayed anything. */
@@ -100,7 +102,13 @@ export class BackPressure {
 
   /** What was waited for so far. */
   get stats(): BackPressureStats {
-    return this.#stats;
+    const { clock } = this.#context;
+    // Compaction goes on when nobody writes, and looks.
+    const loaded = this.#context.view().shards.flatMap(({ files }) => this.#loadedIn(files));
+    const highest = loaded.reduce((most, { load, room }) => Math.max(most, load, room <= 0 ? 1 : 0), 0);
+    const stats = { ...this.#stats, load: Math.min(this.#stats.load, highest) };
+    if (this.#stoppedAtMs === undefined) return stats;
+    return { ...stats, stops: stats.stops + 1, stopMs: stats.stopMs + clock.monotonic() - this.#stoppedAtMs };
   }
 
   /** Returns the load of the places that `queue` writes to, if `ahead` commits come before it: nothing is to be waited for if it is 0. */
@@ -109,7 +117,7 @@ export class BackPressure {
   }
 
   /**
-   * Waits as long as the load of what `queue()` returns asks for.
+   * Waits as long as the load of what `queue()` returns asks for. One call at a time.
    *
    * @throws {ClorthoError} `CLORTHO_UNAVAILABLE` if compaction did not catch up.
    */
@@ -129,6 +137,7 @@ export class BackPressure {
           continue; // Who came meanwhile may write to a place that is behind by more.
         }
         isStopped = true;
+        this.#stoppedAtMs = begun;
         if (stoppedMs >= STOP_MS_MAX) throw this.#refusal();
         const lookedMs = clock.monotonic();
         const changed = new Promise<void>((resolve) => {
@@ -140,6 +149,7 @@ export class BackPressure {
     } catch (error) {
       if (!isClorthoError(error, 'CLORTHO_ABORTED')) throw error; // Released: nothing waits any more.
     } finally {
+      this.#stoppedAtMs = undefined;
       const { delays, delayMs, stops, stopMs } = this.#stats;
       this.#stats = isStopped
         ? { ...this.#stats, stops: stops + 1, stopMs: stopMs + waited() }

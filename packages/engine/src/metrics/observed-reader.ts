@@ -27,7 +27,7 @@ export class ObservedReader {
   /** See {@link Reader.get}. */
   get(key: Bytes, options: ReadOptions): ReturnType<Reader['get']> {
     if (!getChannel.hasSubscribers) return this.#reader.get(key, options);
-    const { family = DEFAULT_FAMILY } = options;
+    const family = familyOf(options);
     return observedCall<OwnBytes | undefined, GetMessage>(
       getChannel,
       this.#metrics,
@@ -39,8 +39,8 @@ export class ObservedReader {
   /** See {@link Reader.getMany}. */
   getMany(keys: readonly Bytes[], options: ReadOptions): ReturnType<Reader['getMany']> {
     if (!getChannel.hasSubscribers) return this.#reader.getMany(keys, options);
-    const { family = DEFAULT_FAMILY } = options;
-    const { length } = keys;
+    const family = familyOf(options);
+    const length = Array.isArray(keys) ? keys.length : 0;
     return observedCall<(OwnBytes | undefined)[], GetMessage>(
       getChannel,
       this.#metrics,
@@ -52,14 +52,14 @@ export class ObservedReader {
   /** See {@link Reader.scan}. */
   scan(options: ScanOptions, check: ReadCheck): Scan {
     if (!scanChannel.hasSubscribers) return this.#reader.scan(options, check);
-    return this.#reader.scan(options, check, new ObservedScan(this.#metrics, options.family));
+    return this.#reader.scan(options, check, new ObservedScan(this.#metrics, familyOf(options)));
   }
 
   /** See {@link Reader.history}. */
   history(key: Bytes, options: HistoryOptions, check: ReadCheck): AsyncGenerator<HistoryEntry> {
     const entries = this.#reader.history(key, options, check);
     if (!scanChannel.hasSubscribers) return entries;
-    const { family = DEFAULT_FAMILY } = options;
+    const family = familyOf(options);
     return observedRows<HistoryEntry, ScanMessage>(
       scanChannel,
       this.#metrics,
@@ -68,6 +68,11 @@ export class ObservedReader {
       ({ value }) => value?.length ?? 0,
     );
   }
+}
+
+/** The options are not checked yet: to refuse them is the reader's part, whoever listens. */
+function familyOf(options: { readonly family?: unknown } | null): string {
+  return typeof options?.family === 'string' ? options.family : DEFAULT_FAMILY;
 }
 
 function sizeOf(values: readonly (Uint8Array | undefined)[]): {

@@ -1,5 +1,4 @@
 /** A scan that somebody listens to: what it gathers is timed and counted, and told once it has ended. */
-import { DEFAULT_FAMILY } from '../catalog/record.ts';
 import type { GatheredRows } from '../read/gathered-rows.ts';
 import type { ScanObserver } from '../read/scan.ts';
 import { errorText, type ScanMessage, scanChannel } from './channels.ts';
@@ -15,7 +14,7 @@ export class ObservedScan implements ScanObserver {
   #error: string | undefined;
 
   /** Observes a scan of a family. */
-  constructor(metrics: Metrics, family: string = DEFAULT_FAMILY) {
+  constructor(metrics: Metrics, family: string) {
     this.#metrics = metrics;
     this.#family = family;
   }

@@ -67,6 +67,8 @@ export class KnownRows {
   readonly #written: RecentKeys;
   readonly #states = new WeakMap<FamilyFiles, Files>();
   #nextChain = NO_CHAIN + 1;
+  /** How often a row was found that says nothing of the time that was asked for. */
+  #untimely = 0;
   /** The files that were asked about last. */
   #files: FamilyFiles = NO_FILES;
   #state: Files = { chain: NO_CHAIN, newest: 0, commits: nothingTold() };
@@ -79,14 +81,16 @@ export class KnownRows {
     this.#missedMax = 2 ** Math.floor(Math.log2(Math.max(1, bytesMax / BYTES_PER_MISSED)));
   }
 
-  /** The counters of the cache. */
+  /** The counters of the cache; a hit is an answer. */
   get stats(): RowCacheStats {
-    return this.#rows.stats();
+    const stats = this.#rows.stats();
+    return { ...stats, hits: stats.hits - this.#untimely, misses: stats.misses + this.#untimely };
   }
 
   /** Lets go of all rows, and keeps none from now on. */
   close(): void {
     this.#rows = new RowCache({ bytesMax: 0 });
+    this.#untimely = 0;
   }
 
   /** Has the processor fetch what {@link writtenUpTo} looks at, while the caller waits for something else. */
@@ -108,8 +112,10 @@ export class KnownRows {
     if (!isSteady(family)) return undefined;
     const rows = this.#rows;
     if (!rows.find(family.record.number, key, hash.low | 0, hash.high | 0)) return undefined;
-    if (asOf < rows.since || (asOf > rows.until && !this.#holdsUpTo(files, asOf, key, hash)))
+    if (asOf < rows.since || (asOf > rows.until && !this.#holdsUpTo(files, asOf, key, hash))) {
+      this.#untimely += 1;
       return undefined;
+    }
     if (rows.valueEnd < rows.valueStart) return null;
     return valueOfWords(rows.words, rows.valueStart, rows.valueEnd);
   }
@@ -127,7 +133,10 @@ export class KnownRows {
     this.#rows.put(family.record.number, key, low, high, time.asOf, time.asOf, chain, EMPTY_BYTES, 0, -1);
   }
 
-  /** Takes in what a lookup of a key came to; in place of others only if the key was missed before, lately. `hash` is that of the key. */
+  /**
+   * Takes in what a lookup of a key came to. In place of other rows only if the key was missed before, lately; so, too, a version of the past
+   * in place of what is known of its key. `hash` is that of the key.
+   */
   note(
     { family, files, time }: LookupTarget,
     key: Uint8Array,
@@ -138,11 +147,13 @@ export class KnownRows {
     if (!isSteady(family) || valueEnd - valueStart > VALUE_BYTES_MAX) return;
     const low = hash.low | 0;
     const high = hash.high | 0;
-    if (this.#rows.isFull && !this.#rows.mayHold(low, high) && !this.#wasMissed(low, high)) return;
-    const { timestamp, valueBytes } = found;
     const { chain, commits } = this.#stateOf(files);
     // We may have been told of a commit on the key after the state that was read, when the row was not here yet.
-    const mark = time.latest && time.asOf >= commits.last ? chain : NO_CHAIN;
+    const isPresent = time.latest && time.asOf >= commits.last;
+    const displaces = this.#rows.mayHold(low, high) ? !isPresent : this.#rows.isFull;
+    if (displaces && !this.#wasMissed(low, high)) return;
+    const { timestamp, valueBytes } = found;
+    const mark = isPresent ? chain : NO_CHAIN;
     const space = family.record.number;
     this.#rows.put(space, key, low, high, timestamp, time.asOf, mark, valueBytes, valueStart, valueEnd);
   }

@@ -8,9 +8,9 @@ export function forgetDropped(tables: Tables, before: StoreView, after: StoreVie
   const gone = new Map<string, FileEntry>();
   for (const state of before.shards) {
     const next = stateOfShard(after, state.head.shard);
-    if (next === undefined || next === state) continue;
+    if (next === state) continue;
     for (const [family, files] of state.files) {
-      const kept = next.files.get(family) ?? NO_FILES;
+      const kept = next?.files.get(family) ?? NO_FILES;
       if (kept === files) continue;
       for (const file of droppedFrom(files, kept)) gone.set(file.id, file);
     }

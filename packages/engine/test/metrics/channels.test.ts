@@ -44,6 +44,21 @@ describe('channels', () => {
     ]);
   });
 
+  it('leave it to the store to refuse what is malformed', async () => {
+    await using store = await open('memory:', options);
+    const told = await toldOn('clortho:get', async () => {
+      const calls = [
+        store.get('k', null as never),
+        store.getMany(null as never),
+        store.getMany(new Set(['k']) as never, { family: 5 as never }),
+      ];
+      await Promise.all(calls.map((call) => expect(call).rejects.toMatchObject({ code: 'CLORTHO_INVALID' })));
+    });
+    expect(told).toMatchObject(
+      [1, 0, 0].map((keys) => ({ family: 'default', keys, error: 'CLORTHO_INVALID' })),
+    );
+  });
+
   it('tell a scan once it ends, however it ends', async () => {
     await using store = await open('memory:', options);
     await store.write([
