@@ -129,6 +129,8 @@ export interface DiskCacheSettings {
   readonly directory: string;
   /** The most that it takes, as one sparse file; 10 GiB by default. 0 removes the file and caches nothing. */
   readonly bytesMax?: number | undefined;
+  /** The cache is left alone for a while where reads of it keep taking longer; 50 by default. Raise it for a slow disk far from the bucket. */
+  readonly slowMs?: number | undefined;
   /** The file system that the directory is of; that of the machine by default. */
   readonly files?: CacheFileSystem | undefined;
 }

@@ -557,6 +557,8 @@ export class Store {
 
   async #close(): Promise<void> {
     const { options, backends } = this.#parts;
+    const { closeMsMax = CLOSE_MS_MAX } = options;
+    const endMs = this.#clock.monotonic() + closeMsMax;
     this.#stop.abort();
     this.#pressure.release();
     const unfinished = new Set<string>();
@@ -573,7 +575,7 @@ export class Store {
       finish('refresh', this.#refreshing),
     ]);
     try {
-      if (await finishesWithin(this.#clock, options.closeMsMax ?? CLOSE_MS_MAX, finished)) return;
+      if (await finishesWithin(this.#clock, closeMsMax, finished)) return;
       const batches = this.#committer.abandon();
       throw new ClorthoError(
         'CLORTHO_UNAVAILABLE',
@@ -583,7 +585,7 @@ export class Store {
       // The handle may be kept for long.
       this.#tables.clear();
       this.#known.close();
-      await this.#files.close(this.#clock);
+      await this.#files.close(this.#clock, Math.max(0, endMs - this.#clock.monotonic()));
       await backends.close();
     }
   }

@@ -1,12 +1,13 @@
 /** The cache on disk of a store: what it saves, and that it changes no answer whatever becomes of it. */
 import { open as openFile, readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { systemClock } from '@clortho/base';
 import { openDiskCache } from '@clortho/block-cache';
 import type { ObjectStore } from '@clortho/object-store';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
-import { type Backends, hookedObjects, newBackends } from './support/backends.ts';
+import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
 import { type FileHook, hookedFiles, systemError } from './support/cache-files.ts';
 import { noise } from './support/noise.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
@@ -334,6 +335,56 @@ describe('a disk that fails', () => {
     await file.write(bytes, 0, size, 0);
     await file.close();
   }
+});
+
+describe('a disk whose writes take long', () => {
+  async function slowScene(options: OpenOptions) {
+    const scene = await newScene('compacted');
+    let hold: (() => Promise<void>) | undefined;
+    let writes = 0;
+    const files = hookedFiles(async (call) => {
+      if (call !== 'write') return;
+      await hold?.();
+      writes += 1;
+    });
+    const store = await scene.open({ ...options, diskCache: { directory: scene.directory, files } });
+    await store.warm();
+    const holdWrites = (until: () => Promise<void>): void => {
+      hold = until;
+    };
+    return { store, holdWrites, writes: () => writes };
+  }
+
+  it('keeps no snapshot waiting whose files are being removed from it', async () => {
+    const { store, holdWrites } = await slowScene({ cacheBytes: 0 });
+    const snapshot = await store.snapshot();
+    const { timestamp } = await store.write([{ type: 'deleteRange', start: 'a', end: 'z' }]);
+    const gate = newGate();
+    holdWrites(() => gate.wait());
+    await store.compact();
+    await store.truncateHistory(timestamp);
+    expect(await snapshot.get(keyOf(7))).toEqual(valueOf(7));
+    expect((await store.stats()).diskCache?.failures).toBe(0); // Nothing was given up yet.
+    gate.open();
+    await store.close();
+  });
+
+  it('is not waited for beyond `closeMsMax`, and not written to afterwards', async () => {
+    const { store, holdWrites, writes } = await slowScene({ closeMsMax: 300 });
+    const gate = newGate();
+    holdWrites(async () => {
+      await gate.wait();
+      await systemClock.sleep(100);
+    });
+    await fill(store);
+    const before = writes();
+    gate.open();
+    await store.close();
+    const closed = writes();
+    expect(closed - before).toBeLessThan((3 * ROWS * 1000) / (256 * 1024)); // Three for a page.
+    await systemClock.sleep(300);
+    expect(writes()).toBe(closed);
+  });
 });
 
 describe('an object behind a cache on disk', () => {

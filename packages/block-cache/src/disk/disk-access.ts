@@ -1,6 +1,6 @@
 /**
  * Access to the cache file that never fails a caller: what cannot be read is not there, what cannot be written is not
- * kept. A file that is gone, a disk that is full or broken stop reads, or writes, or both, for a while.
+ * kept. A file that is gone, a disk that is full, broken or slow stop reads, or writes, or both, for a while.
  *
  *     reading(task) --breaker allows?--> no file? open it --> task --> its result, or undefined
  *     writing(task) --breaker allows?--> the file still has its name? ---'
@@ -8,6 +8,7 @@
  * Invariants:
  * - `reading` and `writing` reject only for bugs of ours, and end even if the disk never answers.
  * - What waits for others has not failed: only tasks under way are late. But reads do not wait for long: then all that wait are given up.
+ * - Where pages failed or were slow, only a page shows that this is over: tags are few, and the system has them in memory.
  * - Each kind tells that it stopped once, and that it goes on once.
  * - Nothing is written to a file that another process removed, replaced or emptied.
  */
@@ -21,6 +22,7 @@ import {
 } from '@clortho/base';
 import { type Breaker, breaker } from './breaker.ts';
 import type { FileIo, SharedFile } from './shared-file.ts';
+import type { Slowness } from './slowness.ts';
 import { stallWatch } from './stall-watch.ts';
 
 /** How many tasks of a kind are under way: a disk with much to do is slow, and each of them would seem to hang. */
@@ -51,8 +53,9 @@ export interface DiskAccessOptions {
   readonly failuresMax: number;
   readonly pauseMs: number;
   readonly onEvent: (event: DiskCacheEvent) => void;
-  /** Opens the file; `isFirst` until that has worked once. */
-  readonly open: (isFirst: boolean) => Promise<SharedFile>;
+  readonly slowness: Slowness;
+  /** Opens the file; `isFirst` until that has worked once. `signal` aborts when nobody waits for it any more. */
+  readonly open: (isFirst: boolean, signal: AbortSignal) => Promise<SharedFile>;
 }
 
 /** See the module. */
@@ -67,6 +70,8 @@ export interface DiskAccess {
   canWrite(): boolean;
   /** Runs a task that reads; `undefined` if it could not, or failed. */
   reading<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
+  /** As `reading`, of a task that reads a page: these tell how well the disk does. */
+  readingPage<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
   /** Runs a task that writes; `undefined` if it could not, or failed. */
   writing<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
   /** As `writing`, of a task that overwrites what is there: that works on a full disk, too, and says nothing about it. */
@@ -80,9 +85,15 @@ interface Part extends Breaker {
   readonly places: Limiter;
 }
 
+/** What the end of a task says about the disk. */
+interface Verdict {
+  readonly succeeded: () => void;
+  readonly failed?: () => void;
+}
+
 /** Returns access to the file that `open` opens. */
 export function diskAccess(options: DiskAccessOptions): DiskAccess {
-  const { onEvent } = options;
+  const { onEvent, slowness } = options;
   const partOf = (name: 'reads' | 'writes'): Part => ({
     ...breaker({
       clock: options.clock,
@@ -105,27 +116,48 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
   let failures = 0;
   /** How long the read that began last had waited for its place. */
   let waitedMs = 0;
+  let arePagesInDoubt = false;
 
   // Late calls hold memory and threads, so there are no more tries while there are many.
-  const mayTry = (part: Part): boolean => !isClosed && watch.late < options.failuresMax && part.allows();
+  const isHung = (): boolean => watch.late >= options.failuresMax;
+  const mayTry = (part: Part): boolean => !isClosed && !isHung() && part.allows();
   const mayRead = (): boolean => mayTry(reads) && (waitedMs < WAIT_MS_MAX || reads.places.waiting === 0);
 
-  const read = <T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined> => {
+  const ofTags: Verdict = {
+    succeeded() {
+      if (!arePagesInDoubt) reads.succeeded();
+    },
+  };
+  const ofPages: Verdict = {
+    succeeded() {
+      arePagesInDoubt = slowness.isSlow;
+      if (slowness.isSlow)
+        reads.stop(new ClorthoError('CLORTHO_UNAVAILABLE', 'the disk is too slow for a cache'));
+      else reads.succeeded();
+    },
+    failed() {
+      arePagesInDoubt = true;
+    },
+  };
+
+  const read = <T>(task: (io: FileIo) => Promise<T>, verdict: Verdict): Promise<T | undefined> => {
     const since = options.clock.monotonic();
     return reads.places.run(async () => {
       waitedMs = options.clock.monotonic() - since;
-      return mayRead() ? attempt(reads, task, () => true) : undefined;
+      return mayRead() ? attempt(reads, task, () => true, verdict) : undefined;
     });
   };
 
   const openFile = async (): Promise<SharedFile | undefined> => {
-    const opened = options.open(isFirst);
+    const givenUp = new AbortController();
+    const opened = options.open(isFirst, givenUp.signal);
     try {
       current = await watch.answer(opened);
       isFirst = false;
       return current;
     } catch (error) {
       failures += 1;
+      givenUp.abort();
       // A file that is open after all, but late, is of no use to anybody.
       opened.then((file) => file.close()).catch(() => undefined);
       stopAll(error);
@@ -145,7 +177,7 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     part: Part,
     task: (io: FileIo) => Promise<T>,
     usable: (file: SharedFile) => boolean,
-    isProof = true,
+    verdict: Verdict | undefined,
   ): Promise<T | undefined> => {
     if (!mayTry(part)) return undefined;
     if (current === undefined) opening ??= openFile();
@@ -153,15 +185,17 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     if (open === undefined || open.isClosed || !usable(open)) return undefined;
     try {
       const result = await watch.answer(open.use(task));
-      if (isProof) part.succeeded();
+      verdict?.succeeded();
       return result;
     } catch (error) {
       refuseBugs(error);
       failures += 1;
+      verdict?.failed?.();
       if (isClorthoError(error, 'CLORTHO_CONFLICT')) {
         release(open);
         stopAll(error);
-      } else part.failed(error);
+      } else if (isHung()) part.stop(error);
+      else part.failed(error);
       return undefined;
     }
   };
@@ -182,7 +216,7 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     return open.isWritable;
   };
 
-  const write = <T>(task: (io: FileIo) => Promise<T>, isProof: boolean): Promise<T | undefined> => {
+  const write = <T>(task: (io: FileIo) => Promise<T>, verdict?: Verdict): Promise<T | undefined> => {
     // A file that could only be read when it was opened may be writable by now.
     if (current?.isWritable === false && mayTry(writes)) release(current);
     const named = async (io: FileIo): Promise<T> => {
@@ -193,7 +227,7 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
       if (first[0] === 0) throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was emptied');
       return task(io);
     };
-    return writes.places.run(() => attempt(writes, named, refuseReadOnly, isProof));
+    return writes.places.run(() => attempt(writes, named, refuseReadOnly, verdict));
   };
 
   return {
@@ -205,9 +239,10 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     },
     canRead: mayRead,
     canWrite: () => mayRead() && mayTry(writes),
-    reading: read,
-    writing: (task) => write(task, true),
-    clearing: (task) => write(task, false),
+    reading: (task) => read(task, ofTags),
+    readingPage: (task) => read((io) => slowness.time(() => task(io)), ofPages),
+    writing: (task) => write(task, { succeeded: () => writes.succeeded() }),
+    clearing: (task) => write(task),
     async close() {
       isClosed = true;
       await opening;

@@ -15,7 +15,7 @@
  * - Nothing in the directory is touched but what bears our names.
  */
 import { join } from 'node:path';
-import { ClorthoError, equalBytes, type Random } from '@clortho/base';
+import { ClorthoError, equalBytes, type Random, throwIfAborted } from '@clortho/base';
 import { type CacheFileSystem, isSystemError } from './file-system.ts';
 import { BLOCK_BYTES, encodeFileHeader, type Geometry, isFileHeader } from './geometry.ts';
 import { type FileIo, type SharedFile, sharedFile } from './shared-file.ts';
@@ -35,21 +35,24 @@ export interface OpenCacheFileOptions {
   readonly replaces: boolean;
   /** Called when what was found was removed. */
   readonly onSetAside: () => void;
+  /** Once it aborts, the name is left alone: by then it may be that of another cache's file. */
+  readonly signal: AbortSignal;
 }
 
 /**
  * Returns the open cache file.
  *
- * @throws {ClorthoError} `CLORTHO_CONFLICT` if the file there has other settings and is not replaced; whatever the file
+ * @throws {ClorthoError} `CLORTHO_CONFLICT` if the file there has other settings and is not replaced; `CLORTHO_ABORTED`; whatever the file
  *   system throws.
  */
 export async function openCacheFile(options: OpenCacheFileOptions): Promise<SharedFile> {
-  const { files, directory, geometry } = options;
+  const { files, directory, geometry, signal } = options;
   const path = join(directory, NAME);
   const header = encodeFileHeader(geometry);
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
     const file = await openExisting(files, path);
     if (file === undefined) {
+      throwIfAborted(signal);
       await makeFile(options, path, header);
       continue;
     }
@@ -61,6 +64,7 @@ export async function openCacheFile(options: OpenCacheFileOptions): Promise<Shar
     if (!file.isWritable || (!options.replaces && isFileHeader(found))) {
       throw new ClorthoError('CLORTHO_CONFLICT', `the cache file has other settings: path=${path}`);
     }
+    throwIfAborted(signal);
     await removeIfThere(files, path);
     options.onSetAside();
   }

@@ -9,6 +9,7 @@ import { type CacheFileSystem, systemFiles } from './file-system.ts';
 import { CHUNK_BYTES, geometryOf, PAGE_BYTES_MAX } from './geometry.ts';
 import { openCacheFile, removeCacheFile } from './open-cache-file.ts';
 import { noPages, type PageStore, pageStore } from './page-store.ts';
+import { Slowness, systemIdleMs } from './slowness.ts';
 import { stallWatch } from './stall-watch.ts';
 
 /** Where the cache is, how large, and what it stands on. */
@@ -30,12 +31,16 @@ export interface DiskCacheOptions {
   readonly failuresMax?: number | undefined;
   /** How long they stay stopped; 30,000 by default. */
   readonly pauseMs?: number | undefined;
+  /** Reads stop as well where those of pages keep taking longer than so many milliseconds; 50 by default, more than a bucket nearby takes. */
+  readonly slowMs?: number | undefined;
   /** Told of what happens to the cache as a whole. Must not throw. */
   readonly onEvent?: ((event: DiskCacheEvent) => void) | undefined;
   /** By default those of the machine. */
   readonly clock?: Clock | undefined;
   readonly random?: Random | undefined;
   readonly files?: CacheFileSystem | undefined;
+  /** Returns for how many milliseconds the event loop has had nothing to do. */
+  readonly idleMs?: (() => number) | undefined;
 }
 
 /** What a cache stands on. */
@@ -64,16 +69,19 @@ export async function openPages(options: DiskCacheOptions): Promise<CachePages> 
     queueBytesMax = 64 * 1024 * 1024,
     failuresMax = 3,
     pauseMs = 30_000,
+    slowMs = 50,
     onEvent = () => undefined,
     clock = systemClock,
     random = systemRandom,
     files = systemFiles,
+    idleMs = systemIdleMs,
   } = options;
   const directory = wholePath(options.directory);
   requireInteger('bytesMax', bytesMax, 0);
   requireInteger('queueBytesMax', queueBytesMax, 0);
   requireInteger('failuresMax', failuresMax, 1);
   requireInteger('pauseMs', pauseMs, 0);
+  requireInteger('slowMs', slowMs, 1);
   requireInteger('pageBytes', pageBytes, CHUNK_BYTES, PAGE_BYTES_MAX);
   if (pageBytes % CHUNK_BYTES !== 0) {
     throw new ClorthoError(
@@ -111,13 +119,15 @@ export async function openPages(options: DiskCacheOptions): Promise<CachePages> 
     failuresMax,
     pauseMs,
     onEvent,
-    open: (isFirst) =>
+    slowness: new Slowness(slowMs, idleMs),
+    open: (isFirst, signal) =>
       openCacheFile({
         files,
         random,
         directory,
         geometry,
         replaces: isFirst,
+        signal,
         onSetAside: () => onEvent({ kind: 'set-aside' }),
       }),
   });

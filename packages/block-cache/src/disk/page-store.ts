@@ -119,7 +119,7 @@ export function pageStore(
   ): Promise<SlotContents | 'not read' | undefined> => {
     const position = positionOf(key, way);
     const read = { hasBegun: false, isUnderWay: false };
-    const contents = await access.reading(async (io) => {
+    const contents = await access.readingPage(async (io) => {
       read.hasBegun = true;
       read.isUnderWay = true;
       try {

@@ -141,6 +141,19 @@ describe('a broken disk', () => {
     expect(cache.stats().state).toBe('on');
   });
 
+  it('whose tags can still be read stops reads all the same', async () => {
+    const { cache, files, kinds } = await opened(16);
+    await cache.put(object, 0, bytesOf(object, 0, object.bytes));
+    files.fault = (call, position) => (call === 'read' && position >= slotAt(0) ? 'EIO' : undefined);
+    const { fetch } = fetchOf(object);
+    for (let round = 0; round < 10; round += 1) {
+      expectBytes(await cache.read(object, 5, 100, fetch), bytesOf(object, 5, 100));
+      await cache.settled();
+    }
+    expect(cache.stats()).toMatchObject({ state: 'off', failures: 3 });
+    expect(kinds()).toEqual(['reads-stopped']);
+  });
+
   it('with one bad spot is left alone there', async () => {
     const { cache, files, kinds } = await opened(16);
     await cache.put(object, 0, bytesOf(object, 0, object.bytes));

@@ -1,5 +1,5 @@
 /** A disk that neither answers nor fails: nobody waits for it long, and it is used again once it answers. */
-import { limiter } from '@clortho/base';
+import { limiter, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { bytesOf, expectBytes, fetchOf, gateAt, ManualClock, objectOf, opened, PAGE } from './fixture.ts';
 import { MemoryFiles } from './memory-files.ts';
@@ -7,6 +7,7 @@ import { MemoryFiles } from './memory-files.ts';
 const object = objectOf('sst/one.sst', 4 * PAGE);
 const other = objectOf('sst/two.sst', 4 * PAGE);
 const all = bytesOf(object, 0, object.bytes);
+const FIRST_SLOT = 8192;
 
 describe('a disk that does not answer', () => {
   it('keeps nobody who wants no cache waiting', async () => {
@@ -59,6 +60,40 @@ describe('a disk that does not answer', () => {
       expect(await cache.get(object, offset, PAGE)).toBeUndefined();
     }
   });
+
+  it('is told of when reads and writes that hang have taken all threads between them', async () => {
+    const { cache, files, clock, kinds } = await opened(16);
+    await cache.put(object, 0, all);
+    gateAt('write', files);
+    const put = cache.put(other, 0, bytesOf(other, 0, 2 * PAGE));
+    await clock.pass(2500);
+    await put;
+    gateAt('read', files);
+    const get = cache.get(object, 0, 10);
+    await clock.pass(2500);
+    expect(await get).toBeUndefined();
+    expect([cache.stats().state, kinds()]).toEqual(['off', ['reads-stopped']]);
+  });
+
+  it.each([0, 8])(
+    'does not go on opening once that was given up, beside a cache of %i pages',
+    async (pages) => {
+      const files = new MemoryFiles();
+      const clock = new ManualClock();
+      const gate = gateAt('open', files);
+      const opening = opened(16, { clock }, files);
+      await clock.pass(2500);
+      const { cache, kinds } = await opening;
+      await cache.close();
+      files.gate = () => Promise.resolve();
+      await opened(pages, {}, files);
+      const before = [...files.names.values()];
+      gate.open();
+      await clock.pass(100);
+      expect([...files.names.values()]).toEqual(before);
+      expect(kinds()).toEqual(['reads-stopped', 'writes-stopped']);
+    },
+  );
 
   it('is no cache when it is opened, until it answers', async () => {
     const files = new MemoryFiles();
@@ -119,12 +154,75 @@ describe('a disk that is slow', () => {
     expect(kinds()).toEqual([]);
     expect(cache.stats().failures).toBe(0);
   });
+
+  /** A cache with the object in it, in a process that does nothing but wait for it. */
+  async function idleCache(slowMs?: number) {
+    const clock = new ManualClock();
+    const { cache, files, kinds } = await opened(16, { clock, idleMs: () => clock.ms, slowMs });
+    await cache.put(object, 0, all);
+    /** Reads a page so often, each time in `ms`, and returns how often it was there. */
+    const hitsOf = async (reads: number, ms: number): Promise<number> => {
+      files.gate = async (_, position) => {
+        if (position === FIRST_SLOT) clock.ms += ms;
+      };
+      const { hits } = cache.stats();
+      for (let read = 0; read < reads; read += 1) await cache.get(object, 0, 10);
+      return cache.stats().hits - hits;
+    };
+    return { cache, clock, kinds, hitsOf };
+  }
+
+  it('is left alone once it has cost two seconds, which is told once however long it stays so', async () => {
+    const { cache, clock, kinds, hitsOf } = await idleCache();
+    expect(await hitsOf(1000, 1)).toBe(1000); // That earns it nothing.
+    expect(await hitsOf(20, 300)).toBe(8);
+    expect(cache.stats()).toMatchObject({ state: 'off', failures: 0 });
+    for (let pause = 0; pause < 3; pause += 1) {
+      clock.ms += 30_000;
+      expect(await cache.get(other, 0, 10)).toBeUndefined(); // Tags are as fast as ever.
+      expect(await hitsOf(20, 300)).toBe(1);
+    }
+    expect(kinds()).toEqual(['reads-stopped']);
+    clock.ms += 30_000;
+    expect(await hitsOf(20, 1)).toBe(20);
+    expect(kinds()).toEqual(['reads-stopped', 'reads-resumed']);
+  });
+
+  it('now and then is used as ever', async () => {
+    const { kinds, hitsOf } = await idleCache();
+    for (let round = 0; round < 10; round += 1) {
+      expect(await hitsOf(3, 60_000)).toBe(3);
+      expect(await hitsOf(30, 1)).toBe(30);
+    }
+    expect(kinds()).toEqual([]);
+  });
+
+  it('but within `slowMs` is used as ever', async () => {
+    const { hitsOf } = await idleCache(300);
+    expect(await hitsOf(100, 300)).toBe(100);
+  });
+
+  it('is told from a busy process by the event loop', async () => {
+    const { cache, files } = await opened(16, { slowMs: 1 });
+    await cache.put(object, 0, all);
+    const readFiveTimes = async (): Promise<string> => {
+      for (let read = 0; read < 5; read += 1) await cache.get(object, 0, 10);
+      return cache.stats().state;
+    };
+    files.gate = async (_, position) => {
+      if (position === FIRST_SLOT) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 520);
+    };
+    expect(await readFiveTimes()).toBe('on');
+    files.gate = () => systemClock.sleep(600);
+    for (let round = 0; round < 3 && cache.stats().state === 'on'; round += 1) await readFiveTimes();
+    expect(cache.stats().state).toBe('off');
+  });
 });
 
 describe('one spot that does not answer', () => {
   /** Never answers reads of the second slot. */
   const stuckAt = (files: MemoryFiles): void => {
-    const slot = 8192 + 4096 + PAGE;
+    const slot = FIRST_SLOT + 4096 + PAGE;
     files.gate = (call, position) =>
       call === 'read' && position >= slot && position < slot + 4096 + PAGE
         ? new Promise(() => undefined)

@@ -138,7 +138,7 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
     hedge: true,
   }),
   hedge: namesOf<HedgeOptions>({ quantile: true, delayMsMin: true }),
-  diskCache: namesOf<DiskCacheSettings>({ directory: true, bytesMax: true, files: true }),
+  diskCache: namesOf<DiskCacheSettings>({ directory: true, bytesMax: true, slowMs: true, files: true }),
   tuning: namesOf<Tuning>({
     blockBytes: true,
     fileBytes: true,

@@ -65,7 +65,11 @@ function checkBlockBytes(bytes: number): void {
   throw new ClorthoError('CLORTHO_INVALID', message);
 }
 
-function checkDiskCache({ directory, bytesMax = 0 }: NonNullable<OpenOptions['diskCache']>): void {
+function checkDiskCache({
+  directory,
+  bytesMax = 0,
+  slowMs = 1,
+}: NonNullable<OpenOptions['diskCache']>): void {
   if (typeof directory !== 'string' || directory === '')
     throw new ClorthoError('CLORTHO_INVALID', `a directory is a path: diskCache.directory=${directory}`);
   if (!Number.isSafeInteger(bytesMax) || bytesMax < 0)
@@ -73,6 +77,8 @@ function checkDiskCache({ directory, bytesMax = 0 }: NonNullable<OpenOptions['di
       'CLORTHO_INVALID',
       `a budget is an integer from zero: diskCache.bytesMax=${bytesMax}`,
     );
+  if (!Number.isSafeInteger(slowMs) || slowMs < 1)
+    throw new ClorthoError('CLORTHO_INVALID', `a time is an integer from one: diskCache.slowMs=${slowMs}`);
 }
 
 function checkAws({ concurrency = 1, hedge = {} }: AwsOptions): void {

@@ -16,10 +16,11 @@ export async function openCacheOf(
   random: Random,
 ): Promise<DiskCache | undefined> {
   if (diskCache === undefined) return undefined;
-  const { directory, bytesMax = BYTES_MAX, files } = diskCache;
+  const { directory, bytesMax = BYTES_MAX, slowMs, files } = diskCache;
   return openDiskCache({
     directory,
     bytesMax,
+    slowMs,
     files,
     clock,
     random,

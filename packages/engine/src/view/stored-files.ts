@@ -68,8 +68,8 @@ const BUSY_READS = 32;
 export class StoredFiles {
   readonly #context: StoredFilesContext;
   readonly #toldLost = new Set<string>();
-  /** Files that are being removed from disk: who wants them meanwhile waits, and finds nothing there. */
-  readonly #leaving = new Map<string, Promise<void>>();
+  /** Files that are being removed from disk: who wants them meanwhile goes round it. */
+  readonly #leaving = new Set<string>();
   readonly #close = new AbortController();
   #reads = 0;
 
@@ -108,7 +108,7 @@ export class StoredFiles {
   /** Returns exactly `length` bytes, and keeps what had to be fetched on disk. */
   async read(file: StoredFile, offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array> {
     if (file.content !== undefined) return file.content.subarray(offset, offset + length);
-    const { disk } = this.#context;
+    const disk = this.#diskFor(file);
     this.#reads += 1;
     try {
       return await (disk === undefined
@@ -132,8 +132,7 @@ export class StoredFiles {
   async readOnce(file: StoredFile, offset: number, length: number, signal?: AbortSignal): Promise<MergeRead> {
     if (file.content !== undefined)
       return { bytes: file.content.subarray(offset, offset + length), isNear: true, isShared: true };
-    await this.#leaving.get(file.id);
-    const found = await this.#context.disk?.get(this.#cached(file), offset, length);
+    const found = await this.#diskFor(file)?.get(this.#cached(file), offset, length);
     if (found !== undefined) return { bytes: found, isNear: true, isShared: true };
     return {
       bytes: await this.#get(file.id, offset, length, signal, MERGE_LANE),
@@ -158,8 +157,7 @@ export class StoredFiles {
   ): Promise<number> {
     if (file.content !== undefined) return 0;
     const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted);
-    await this.#leaving.get(file.id);
-    return (await this.#context.disk?.warm(this.#cached(file), fetch, { offset, length, signal })) ?? 0;
+    return (await this.#diskFor(file)?.warm(this.#cached(file), fetch, { offset, length, signal })) ?? 0;
   }
 
   /** Removes files from disk that no view will ask for again. */
@@ -172,13 +170,13 @@ export class StoredFiles {
 
   /** Removes what is on disk of a file whose bytes were found damaged: they were so when they came. */
   distrust(file: StoredFile): void {
-    const { disk } = this.#context;
-    if (disk === undefined || file.content !== undefined || this.#leaving.has(file.id)) return;
-    const left = disk
+    const disk = this.#diskFor(file);
+    if (disk === undefined || file.content !== undefined) return;
+    this.#leaving.add(file.id);
+    disk
       .delete(this.#cached(file))
-      .catch(ignoreClosed)
-      .finally(() => this.#leaving.delete(file.id));
-    this.#leaving.set(file.id, left);
+      .finally(() => this.#leaving.delete(file.id))
+      .catch(ignoreClosed);
   }
 
   /** Tells, once, of an object that the store needs and that is gone or too short. */
@@ -188,14 +186,17 @@ export class StoredFiles {
     this.#context.onEvent?.({ type: 'objectLost', object: objectKey(id), cause });
   }
 
-  /** Writes what waits for the disk, as far as that does not take long, and closes the cache on it. Nothing is fetched any more. */
-  async close(clock: Clock): Promise<void> {
+  /** Writes what waits for the disk, for `msMax` milliseconds at most, and closes the cache on it. Nothing is fetched any more. */
+  async close(clock: Clock, msMax: number): Promise<void> {
     this.#close.abort();
     const { disk } = this.#context;
     if (disk === undefined) return;
-    const isSettled = await finishesWithin(clock, SETTLE_MS_MAX, disk.settled());
-    // A disk that stalls must not hold up what closes behind it.
-    await finishesWithin(clock, isSettled ? SETTLE_MS_MAX : 0, disk.close());
+    await finishesWithin(clock, Math.min(msMax, SETTLE_MS_MAX), disk.settled());
+    await disk.close();
+  }
+
+  #diskFor({ id }: StoredFile): DiskCache | undefined {
+    return this.#leaving.has(id) ? undefined : this.#context.disk;
   }
 
   async #readThrough(
@@ -205,7 +206,6 @@ export class StoredFiles {
     length: number,
     signal: AbortSignal | undefined,
   ): Promise<Uint8Array> {
-    await this.#leaving.get(file.id);
     const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted);
     try {
       return await abortable(disk.read(this.#cached(file), offset, length, fetch, signal), signal);

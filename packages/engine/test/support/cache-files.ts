@@ -2,22 +2,22 @@
 import { link, mkdir, open as openFile, readdir, unlink } from 'node:fs/promises';
 import type { CacheFileSystem } from '../../src/index.ts';
 
-/** Called before every call; what it throws is what the call throws. */
-export type FileHook = (call: 'open' | 'read' | 'write' | 'link' | 'remove', flags?: string) => void;
+/** Called before every call; what it throws is what the call throws, and what it returns is waited for. */
+export type FileHook = (call: 'open' | 'read' | 'write' | 'link' | 'remove', flags?: string) => unknown;
 
 /** Returns the file system of the machine with `hook` in front of it. */
 export function hookedFiles(hook: FileHook): CacheFileSystem {
   return {
     async open(path, flags) {
-      hook('open', flags);
+      await hook('open', flags);
       const handle = await openFile(path, flags);
       return {
         async read(target, position) {
-          hook('read');
+          await hook('read');
           return (await handle.read(target, 0, target.length, position)).bytesRead;
         },
         async write(bytes, position) {
-          hook('write');
+          await hook('write');
           return (await handle.write(bytes, 0, bytes.length, position)).bytesWritten;
         },
         links: async () => (await handle.stat()).nlink,
@@ -29,11 +29,11 @@ export function hookedFiles(hook: FileHook): CacheFileSystem {
     },
     list: (path) => readdir(path),
     async link(path, name) {
-      hook('link');
+      await hook('link');
       await link(path, name);
     },
     async remove(path) {
-      hook('remove');
+      await hook('remove');
       await unlink(path);
     },
   };
