@@ -8,7 +8,7 @@
  * Invariants:
  * - `reading` and `writing` reject only for bugs of ours, and end even if the disk never answers.
  * - What waits for others has not failed: only tasks under way are late. But reads do not wait for long: then all that wait are given up.
- * - Where pages failed or were slow, only a page shows that this is over: tags are few, and the system has them in memory.
+ * - Where pages failed or reads were slow, only a page shows that this is over: tags are few, and the system has them in memory.
  * - Each kind tells that it stopped once, and that it goes on once.
  * - Nothing is written to a file that another process removed, replaced or emptied.
  */
@@ -70,7 +70,7 @@ export interface DiskAccess {
   canWrite(): boolean;
   /** Runs a task that reads; `undefined` if it could not, or failed. */
   reading<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
-  /** As `reading`, of a task that reads a page: these tell how well the disk does. */
+  /** As `reading`, of a task that reads a page. */
   readingPage<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
   /** Runs a task that writes; `undefined` if it could not, or failed. */
   writing<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
@@ -123,28 +123,29 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
   const mayTry = (part: Part): boolean => !isClosed && !isHung() && part.allows();
   const mayRead = (): boolean => mayTry(reads) && (waitedMs < WAIT_MS_MAX || reads.places.waiting === 0);
 
-  const ofTags: Verdict = {
-    succeeded() {
-      if (!arePagesInDoubt) reads.succeeded();
-    },
-  };
-  const ofPages: Verdict = {
-    succeeded() {
-      arePagesInDoubt = slowness.isSlow;
-      if (slowness.isSlow)
-        reads.stop(new ClorthoError('CLORTHO_UNAVAILABLE', 'the disk is too slow for a cache'));
-      else reads.succeeded();
-    },
-    failed() {
+  const noteRead = (isPage: boolean, excessMs: number): void => {
+    const mayBeProof = isPage || !arePagesInDoubt;
+    if ((mayBeProof || excessMs > 0) && slowness.add(excessMs)) {
       arePagesInDoubt = true;
-    },
+      reads.stop(new ClorthoError('CLORTHO_UNAVAILABLE', 'the disk is too slow for a cache'));
+    } else if (mayBeProof && reads.allows()) {
+      arePagesInDoubt = false;
+      reads.succeeded();
+    }
   };
 
-  const read = <T>(task: (io: FileIo) => Promise<T>, verdict: Verdict): Promise<T | undefined> => {
+  const read = <T>(task: (io: FileIo) => Promise<T>, isPage: boolean): Promise<T | undefined> => {
     const since = options.clock.monotonic();
     return reads.places.run(async () => {
       waitedMs = options.clock.monotonic() - since;
-      return mayRead() ? attempt(reads, task, () => true, verdict) : undefined;
+      if (!mayRead()) return undefined;
+      const excessMs = slowness.begin();
+      return attempt(reads, task, () => true, {
+        succeeded: () => noteRead(isPage, excessMs()),
+        failed() {
+          arePagesInDoubt ||= isPage;
+        },
+      });
     });
   };
 
@@ -239,8 +240,8 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     },
     canRead: mayRead,
     canWrite: () => mayRead() && mayTry(writes),
-    reading: (task) => read(task, ofTags),
-    readingPage: (task) => read((io) => slowness.time(() => task(io)), ofPages),
+    reading: (task) => read(task, false),
+    readingPage: (task) => read(task, true),
     writing: (task) => write(task, { succeeded: () => writes.succeeded() }),
     clearing: (task) => write(task),
     async close() {

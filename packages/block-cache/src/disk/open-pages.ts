@@ -31,7 +31,7 @@ export interface DiskCacheOptions {
   readonly failuresMax?: number | undefined;
   /** How long they stay stopped; 30,000 by default. */
   readonly pauseMs?: number | undefined;
-  /** Reads stop as well where those of pages keep taking longer than so many milliseconds; 50 by default, more than a bucket nearby takes. */
+  /** Reads stop as well where they keep taking longer than so many milliseconds; 50 by default, more than a bucket nearby takes. */
   readonly slowMs?: number | undefined;
   /** Told of what happens to the cache as a whole. Must not throw. */
   readonly onEvent?: ((event: DiskCacheEvent) => void) | undefined;

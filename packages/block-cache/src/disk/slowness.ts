@@ -28,17 +28,16 @@ export class Slowness {
     this.#idleMs = idleMs;
   }
 
-  /** Whether reads have kept taking too long, and the last one did. */
-  get isSlow(): boolean {
-    return this.#excessMs >= EXCESS_MS_MAX;
+  /** Returns a function that tells by how much a read that begins now has been too slow; below zero if it was not. */
+  begin(): () => number {
+    const beganMs = this.#idleMs();
+    return () => this.#idleMs() - beganMs - this.#slowMs;
   }
 
-  /** Returns what `read` does, and takes in how long that took. */
-  async time<T>(read: () => Promise<T>): Promise<T> {
-    const beganMs = this.#idleMs();
-    const result = await read();
-    const excessMs = Math.min(this.#idleMs() - beganMs - this.#slowMs, READ_EXCESS_MS_MAX);
-    this.#excessMs = Math.min(Math.max(0, this.#excessMs + excessMs), EXCESS_MS_MAX);
-    return result;
+  /** Takes in the excess of a read, and tells whether the disk is slow. */
+  add(excessMs: number): boolean {
+    const sum = this.#excessMs + Math.min(excessMs, READ_EXCESS_MS_MAX);
+    this.#excessMs = Math.min(Math.max(0, sum), EXCESS_MS_MAX);
+    return sum >= EXCESS_MS_MAX;
   }
 }

@@ -169,7 +169,7 @@ describe('a disk that is slow', () => {
       for (let read = 0; read < reads; read += 1) await cache.get(object, 0, 10);
       return cache.stats().hits - hits;
     };
-    return { cache, clock, kinds, hitsOf };
+    return { cache, files, clock, kinds, hitsOf };
   }
 
   it('is left alone once it has cost two seconds, which is told once however long it stays so', async () => {
@@ -186,6 +186,21 @@ describe('a disk that is slow', () => {
     clock.ms += 30_000;
     expect(await hitsOf(20, 1)).toBe(20);
     expect(kinds()).toEqual(['reads-stopped', 'reads-resumed']);
+  });
+
+  it('is left alone as well where nothing but tags is read', async () => {
+    const { cache, files, clock, kinds } = await idleCache();
+    let calls = 0;
+    files.gate = async () => {
+      calls += 1;
+      clock.ms += 300;
+    };
+    for (const callsBy of [8, 9]) {
+      for (let read = 0; read < 20; read += 1) await cache.get(other, 0, 10);
+      expect(calls).toBe(callsBy);
+      clock.ms += 30_000;
+    }
+    expect(kinds()).toEqual(['reads-stopped']);
   });
 
   it('now and then is used as ever', async () => {
