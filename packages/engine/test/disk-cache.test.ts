@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { systemClock } from '@clortho/base';
 import { openDiskCache } from '@clortho/block-cache';
 import type { ObjectStore } from '@clortho/object-store';
+import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
@@ -356,7 +357,7 @@ describe('a disk whose writes take long', () => {
   }
 
   it('keeps no snapshot waiting whose files are being removed from it', async () => {
-    const { store, holdWrites } = await slowScene({ cacheBytes: 0 });
+    const { store, holdWrites } = await slowScene({ cacheBytes: 0, clock: virtualClock() }); // No write is ever given up.
     const snapshot = await store.snapshot();
     const { timestamp } = await store.write([{ type: 'deleteRange', start: 'a', end: 'z' }]);
     const gate = newGate();
@@ -364,7 +365,6 @@ describe('a disk whose writes take long', () => {
     await store.compact();
     await store.truncateHistory(timestamp);
     expect(await snapshot.get(keyOf(7))).toEqual(valueOf(7));
-    expect((await store.stats()).diskCache?.failures).toBe(0); // Nothing was given up yet.
     gate.open();
     await store.close();
   });

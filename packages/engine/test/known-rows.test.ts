@@ -51,6 +51,16 @@ describe('what is known of rows', () => {
     expect((await store.stats()).rowCache.misses).toBe(3);
   });
 
+  it('keeps the present after a read of the past, also where it came in place of others', async () => {
+    await using store = await open('memory:', { ...quiet, cacheBytes: 2 ** 19 });
+    const keys = Array.from({ length: 2000 }, (_, row) => `k${row}`);
+    const puts = keys.map((key) => ({ type: 'put' as const, key, value: 'v'.repeat(100) }));
+    for (const timestamp of [10, 20]) await store.write(puts, { timestamp });
+    for (const key of [...keys, 'k1999']) await store.get(key);
+    await store.get('k1999', { asOf: 19 });
+    expect(await hitsWhile(store, () => store.get('k1999'))).toBe(1);
+  });
+
   it('does not answer below the horizon', async () => {
     const store = await open('memory:', quiet);
     await store.put('k', 'at 10', { timestamp: 10 });

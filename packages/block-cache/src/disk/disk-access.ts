@@ -8,7 +8,7 @@
  * Invariants:
  * - `reading` and `writing` reject only for bugs of ours, and end even if the disk never answers.
  * - What waits for others has not failed: only tasks under way are late. But reads do not wait for long: then all that wait are given up.
- * - Where pages failed or reads were slow, only a page shows that this is over: tags are few, and the system has them in memory.
+ * - Where pages failed or were slow, only pages show that this is over: tags are few, and the system has them in memory.
  * - Each kind tells that it stopped once, and that it goes on once.
  * - Nothing is written to a file that another process removed, replaced or emptied.
  */
@@ -22,13 +22,15 @@ import {
 } from '@clortho/base';
 import { type Breaker, breaker } from './breaker.ts';
 import type { FileIo, SharedFile } from './shared-file.ts';
-import type { Slowness } from './slowness.ts';
+import { Slowness } from './slowness.ts';
 import { stallWatch } from './stall-watch.ts';
 
 /** How many tasks of a kind are under way: a disk with much to do is slow, and each of them would seem to hang. */
 const TASKS_MAX = 3;
 /** A read that waited so long for others would have been faster past the cache, and so would those behind it. */
 const WAIT_MS_MAX = 2000;
+const TOO_SLOW =
+  'reads take too long for a cache: the disk is slow, or the thread pool of the process is busy';
 
 /** What happened to the disk tier as a whole; each is told once until its contrary happens. */
 export interface DiskCacheEvent {
@@ -53,7 +55,8 @@ export interface DiskAccessOptions {
   readonly failuresMax: number;
   readonly pauseMs: number;
   readonly onEvent: (event: DiskCacheEvent) => void;
-  readonly slowness: Slowness;
+  readonly slowMs: number;
+  readonly idleMs: () => number;
   /** Opens the file; `isFirst` until that has worked once. `signal` aborts when nobody waits for it any more. */
   readonly open: (isFirst: boolean, signal: AbortSignal) => Promise<SharedFile>;
 }
@@ -93,7 +96,7 @@ interface Verdict {
 
 /** Returns access to the file that `open` opens. */
 export function diskAccess(options: DiskAccessOptions): DiskAccess {
-  const { onEvent, slowness } = options;
+  const { onEvent, idleMs } = options;
   const partOf = (name: 'reads' | 'writes'): Part => ({
     ...breaker({
       clock: options.clock,
@@ -107,6 +110,8 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
   const reads = partOf('reads');
   const writes = partOf('writes');
   const watch = stallWatch(options.clock);
+  const allReads = new Slowness(options.slowMs);
+  const pageReads = new Slowness(options.slowMs);
   let current: SharedFile | undefined;
   let opening: Promise<SharedFile | undefined> | undefined;
   /** Resolves once the files that were let go are closed. */
@@ -116,22 +121,18 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
   let failures = 0;
   /** How long the read that began last had waited for its place. */
   let waitedMs = 0;
-  let arePagesInDoubt = false;
+  let havePagesFailed = false;
 
   // Late calls hold memory and threads, so there are no more tries while there are many.
   const isHung = (): boolean => watch.late >= options.failuresMax;
   const mayTry = (part: Part): boolean => !isClosed && !isHung() && part.allows();
   const mayRead = (): boolean => mayTry(reads) && (waitedMs < WAIT_MS_MAX || reads.places.waiting === 0);
 
-  const noteRead = (isPage: boolean, excessMs: number): void => {
-    const mayBeProof = isPage || !arePagesInDoubt;
-    if ((mayBeProof || excessMs > 0) && slowness.add(excessMs)) {
-      arePagesInDoubt = true;
-      reads.stop(new ClorthoError('CLORTHO_UNAVAILABLE', 'the disk is too slow for a cache'));
-    } else if (mayBeProof && reads.allows()) {
-      arePagesInDoubt = false;
-      reads.succeeded();
-    }
+  const noteRead = (isPage: boolean, tookMs: number): void => {
+    const arePagesSlow = isPage && pageReads.add(tookMs);
+    if (isPage) havePagesFailed = false;
+    if (allReads.add(tookMs) || arePagesSlow) reads.stop(new ClorthoError('CLORTHO_UNAVAILABLE', TOO_SLOW));
+    else if (!havePagesFailed && pageReads.isWell && allReads.isWell) reads.succeeded();
   };
 
   const read = <T>(task: (io: FileIo) => Promise<T>, isPage: boolean): Promise<T | undefined> => {
@@ -139,11 +140,11 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     return reads.places.run(async () => {
       waitedMs = options.clock.monotonic() - since;
       if (!mayRead()) return undefined;
-      const excessMs = slowness.begin();
+      const beganMs = idleMs();
       return attempt(reads, task, () => true, {
-        succeeded: () => noteRead(isPage, excessMs()),
+        succeeded: () => noteRead(isPage, idleMs() - beganMs),
         failed() {
-          arePagesInDoubt ||= isPage;
+          havePagesFailed ||= isPage;
         },
       });
     });

@@ -9,7 +9,7 @@ import { type CacheFileSystem, systemFiles } from './file-system.ts';
 import { CHUNK_BYTES, geometryOf, PAGE_BYTES_MAX } from './geometry.ts';
 import { openCacheFile, removeCacheFile } from './open-cache-file.ts';
 import { noPages, type PageStore, pageStore } from './page-store.ts';
-import { Slowness, systemIdleMs } from './slowness.ts';
+import { systemIdleMs } from './slowness.ts';
 import { stallWatch } from './stall-watch.ts';
 
 /** Where the cache is, how large, and what it stands on. */
@@ -119,7 +119,8 @@ export async function openPages(options: DiskCacheOptions): Promise<CachePages> 
     failuresMax,
     pauseMs,
     onEvent,
-    slowness: new Slowness(slowMs, idleMs),
+    slowMs,
+    idleMs,
     open: (isFirst, signal) =>
       openCacheFile({
         files,

@@ -184,7 +184,7 @@ describe('a disk that is slow', () => {
     }
     expect(kinds()).toEqual(['reads-stopped']);
     clock.ms += 30_000;
-    expect(await hitsOf(20, 1)).toBe(20);
+    expect(await hitsOf(50, 1)).toBe(50);
     expect(kinds()).toEqual(['reads-stopped', 'reads-resumed']);
   });
 
@@ -201,6 +201,27 @@ describe('a disk that is slow', () => {
       clock.ms += 30_000;
     }
     expect(kinds()).toEqual(['reads-stopped']);
+  });
+
+  it('for every other page is told of once, too', async () => {
+    const { clock, kinds, hitsOf } = await idleCache();
+    for (let pause = 0; pause < 5; pause += 1) {
+      for (let read = 0; read < 20; read += 1) await hitsOf(1, read % 2 === 0 ? 1 : 300);
+      clock.ms += 30_000;
+    }
+    expect(kinds()).toEqual(['reads-stopped']);
+  });
+
+  it('no more is not given up for a tag that is late, although no page was read since', async () => {
+    const { cache, files, clock, hitsOf } = await idleCache();
+    await hitsOf(20, 300);
+    clock.ms += 30_000;
+    for (let read = 0; read < 10; read += 1) await cache.get(other, 0, 10);
+    files.gate = async () => {
+      clock.ms += 60;
+    };
+    await cache.get(other, 0, 10);
+    expect(cache.stats().state).toBe('on');
   });
 
   it('now and then is used as ever', async () => {

@@ -151,7 +151,8 @@ export class KnownRows {
     // We may have been told of a commit on the key after the state that was read, when the row was not here yet.
     const isPresent = time.latest && time.asOf >= commits.last;
     const displaces = this.#rows.mayHold(low, high) ? !isPresent : this.#rows.isFull;
-    if (displaces && !this.#wasMissed(low, high)) return;
+    // Misses of the past are told from those of the present.
+    if (displaces && !this.#wasMissed(low, isPresent ? high : ~high)) return;
     const { timestamp, valueBytes } = found;
     const mark = isPresent ? chain : NO_CHAIN;
     const space = family.record.number;

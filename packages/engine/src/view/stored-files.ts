@@ -192,7 +192,8 @@ export class StoredFiles {
     const { disk } = this.#context;
     if (disk === undefined) return;
     await finishesWithin(clock, Math.min(msMax, SETTLE_MS_MAX), disk.settled());
-    await disk.close();
+    // It gives up calls that hang by itself, but that keeps no process alive.
+    await finishesWithin(clock, SETTLE_MS_MAX, disk.close());
   }
 
   #diskFor({ id }: StoredFile): DiskCache | undefined {

@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { mkdir, readdir, rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { seededRandom, systemClock } from '@clortho/base';
+import { virtualClock } from '@clortho/testkit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fileError } from '../../src/file/file-error.ts';
@@ -103,17 +104,28 @@ test('puts leave no temporary files, whether they win, lose or are aborted', asy
 test('nothing changes in the directory once the store is closed', async () => {
   const directory = await temporaryDirectory();
   const keys = Array.from({ length: 300 }, (_, index) => `k${index}`);
-  const writer = fileObjectStore(directory);
+  const writer = fileObjectStore(directory, { clock: virtualClock() });
   const puts = Promise.all(keys.map((key) => writer.put(key, bytesOf('v'))));
   await writer.close();
   expect(readdirSync(directory, { recursive: true })).toHaveLength(keys.length + 1);
   await puts;
 
-  const collector = fileObjectStore(directory);
+  const collector = fileObjectStore(directory, { clock: virtualClock() });
   const deleted = collector.delete(keys);
   await collector.close();
   expect(readdirSync(directory)).toEqual(['.tmp']);
   await deleted;
+});
+
+test('closing waits five seconds at most for what is under way', async () => {
+  const clock = virtualClock();
+  const store = fileObjectStore(await temporaryDirectory(), { clock, concurrency: 1 });
+  const puts = Promise.all(Array.from({ length: 100 }, (_, index) => store.put(`k${index}`, bytesOf('v'))));
+  const closed = store.close();
+  await clock.advance(5000);
+  await closed;
+  expect(store.counters.puts).toBeLessThan(100);
+  await puts;
 });
 
 test('a file made ahead that somebody removed is made again', async () => {

@@ -71,7 +71,8 @@ async function release(path: string, shared: Shared): Promise<void> {
 
 async function endUnused(path: string, shared: Shared): Promise<void> {
   const { thread } = shared;
-  if (shared.shares > 0 || sharedByPath.get(path) !== shared) return;
+  if (shared.shares > 0) return;
+  if (sharedByPath.get(path) !== shared) return closingByPath.get(path);
   const state = thread.state();
   if (state !== 'idle') {
     const later = thread.changed().then(() => endUnused(path, shared));

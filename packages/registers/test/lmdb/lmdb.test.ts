@@ -258,4 +258,17 @@ describe('a store that is closed while its thread starts', () => {
     await store.close();
     expect(worker.threadId).toBe(-1);
   });
+
+  it('has none either once another is closed that was opened meanwhile', async () => {
+    const directory = freshDirectory();
+    await (await lmdbRegisterStore(directory, { create: true })).close();
+    const first = await lmdbRegisterStore(directory, { timeoutMs: 20_000 });
+    const started = once(process, 'worker') as Promise<[Worker]>;
+    const listed = first.list('')[Symbol.asyncIterator]().next();
+    const [worker] = await started;
+    const closed = first.close();
+    await (await lmdbRegisterStore(directory)).close();
+    expect(worker.threadId).toBe(-1);
+    await Promise.all([listed, closed]);
+  });
 });
