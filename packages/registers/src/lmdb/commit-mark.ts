@@ -15,7 +15,7 @@
 import { closeSync, constants, openSync, readFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { checksum } from '@clortho/base';
-import { readLatestRoot } from './file.ts';
+import { type LatestRoot, readLatestRoot } from './file.ts';
 
 const FILE = 'registers.commit';
 const CHECKSUM_OFFSET = 8;
@@ -31,12 +31,14 @@ export class CommitMark {
     this.#mark = openSync(markOf(path), constants.O_WRONLY | constants.O_CREAT);
   }
 
-  /** Names the last commit. Nobody may write to the registers meanwhile. */
-  set(): void {
+  /** Names the last commit, and returns it. Nobody may write to the registers meanwhile. */
+  set(): LatestRoot {
+    const latest = readLatestRoot(this.#data);
     const bytes = new DataView(new ArrayBuffer(BYTES));
-    bytes.setBigUint64(0, readLatestRoot(this.#data).transaction, true);
+    bytes.setBigUint64(0, latest.transaction, true);
     bytes.setUint32(CHECKSUM_OFFSET, checksumOf(bytes), true);
     writeSync(this.#mark, bytes, 0, BYTES, 0);
+    return latest;
   }
 
   /** Closes the files. */

@@ -11,6 +11,7 @@
  *
  * Invariants:
  * - Nobody opens the data while somebody writes to it.
+ * - Nobody has a snapshot between two requests, and that of a dead process does not last: LMDB reuses no page that one may show.
  * - A commit is on disk (fsync) before it returns: overlapping sync is off.
  * - A file without the marker holds nothing else either, or it is refused.
  * - A file with the marker has a durable name, and so have the directories above it: to open it flushes nothing.
@@ -34,6 +35,8 @@ export interface Database {
   readonly data: Binary;
   readonly gate: Binary;
   readonly mark: CommitMark;
+  /** How large the data was when readers that have died were last looked for; the binding does that on opening. */
+  sweptAtBytes: number;
 }
 
 const GATE = 'registers.gate';
@@ -41,6 +44,11 @@ const GATE = 'registers.gate';
 const READERS_MAX = 1024;
 /** New files and their locks take a fifth of it. */
 const NEW_BYTES = 1024 * 1024;
+/**
+ * Dead readers are looked for whenever the file has grown by so much. Not with every commit: a process that has lost its locks, by reading the
+ * lock file for a backup, looks dead as well, and can read no more once it was taken for that.
+ */
+const SWEEP_BYTES = 1024 * 1024;
 
 /**
  * Opens the file at `path`, which LMDB creates if it is missing. Waits for the gate on the calling thread.
@@ -57,8 +65,7 @@ export async function openDatabase(path: string): Promise<Database> {
   return gate.transactionSync(() => {
     const data = openFileAt(path);
     const mark = new CommitMark(path);
-    mark.set();
-    return { data, gate, mark };
+    return { data, gate, mark, sweptAtBytes: mark.set().usedBytes };
   });
 }
 
@@ -67,11 +74,25 @@ export async function openDatabase(path: string): Promise<Database> {
  * binding would wait on one of its own, but to go there and back takes longer than the transaction. There is nobody to wait for behind
  * the gate.
  */
-export function writeTo({ data, gate, mark }: Database, write: () => void): void {
-  gate.transactionSync(() => {
+export function writeTo(database: Database, write: () => void): void {
+  const { data, gate, mark } = database;
+  const { usedBytes } = gate.transactionSync(() => {
     data.transactionSync(write);
-    mark.set();
+    return mark.set();
   });
+  if (usedBytes < database.sweptAtBytes + SWEEP_BYTES) return;
+  database.sweptAtBytes = usedBytes;
+  data.readerCheck();
+}
+
+/** Runs `read` on a snapshot of the last commit, and lets go of that at once: the binding would keep it until a timer fires. */
+export function readFrom<T>({ data }: Database, read: () => T): T {
+  data.resetReadTxn();
+  try {
+    return read();
+  } finally {
+    data.resetReadTxn();
+  }
 }
 
 /** Closes the files. */
@@ -108,10 +129,12 @@ export async function checkMarker(
   flush?: (directory: string) => Promise<void>,
 ): Promise<void> {
   const { data } = database;
-  data.resetReadTxn();
-  const marker = data.get(MARKER_KEY);
+  const [marker, count] = readFrom(
+    database,
+    () => [data.get(MARKER_KEY), data.getCount({ limit: 1 })] as const,
+  );
   if (marker !== undefined && equalBytes(marker, MARKER)) return;
-  if (data.getCount({ limit: 1 }) > 0) {
+  if (count > 0) {
     throw new ClorthoError('CLORTHO_CORRUPT', `the file holds no registers: file=${path}`);
   }
   if (!create) throw new ClorthoError('CLORTHO_NOT_FOUND', `no registers here: directory=${dirname(path)}`);

@@ -11,7 +11,7 @@
  *
  *     offset in the meta record
  *       0 magic u32 = 0xbeefc0de | 4 version u32 = 2 | 24 P u32 | 64 root page of the free list u64
- *       112 root page of the registers u64 | 128 transaction u64
+ *       112 root page of the registers u64 | 120 last page in use u64 | 128 transaction u64
  *
  * Source: `MDB_meta` in `mdb.c` of the LMDB that the npm package `lmdb` 3 builds.
  *
@@ -72,6 +72,8 @@ export interface LatestRoot {
   readonly transaction: bigint;
   /** The number of a page; `undefined` if there are none. */
   readonly root: number | undefined;
+  /** How many bytes of the file have ever been used. */
+  readonly usedBytes: number;
 }
 
 /**
@@ -93,6 +95,7 @@ export function latestRoot(read: (offset: number, length: number) => Uint8Array)
     pageBytes,
     transaction: transaction(latest),
     root: root === NO_PAGE ? undefined : Number(root),
+    usedBytes: (Number(latest.getBigUint64(120, true)) + 1) * pageBytes,
   };
 }
 

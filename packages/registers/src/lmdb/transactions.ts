@@ -4,31 +4,30 @@
  * Invariants:
  * - Every read begins a new read transaction, so it sees what any process committed before.
  * - A group of swaps is one write transaction and one sync: its outcomes are known when it is on disk.
- * - No read transaction is open between two pages of a list: it would keep LMDB from reusing pages.
  */
 import { decodeUtf8, keySuccessor, prefixSuccessor } from '@clortho/base';
 import { lostSwap } from '../compare.ts';
 import { decodeEnvelope, encodeEnvelope } from '../envelope.ts';
 import type { Register, RegisterChange } from '../register-store.ts';
-import { type Database, writeTo } from './database.ts';
+import { type Database, readFrom, writeTo } from './database.ts';
 import { databaseKey, REGISTER_SPACE } from './database-keys.ts';
 import { encodeFailure, type Failure, REGISTERS_PER_PAGE, type SwapOutcome } from './messages.ts';
 
-/** Reads in one turn of the event loop, during which the binding keeps to one read transaction. */
+/** Returns registers, all of one moment. */
 export function readRegisters(database: Database, keys: readonly string[]): (Register | undefined)[] {
-  database.data.resetReadTxn();
-  return keys.map((key) => get(database, key));
+  return readFrom(database, () => keys.map((key) => get(database, key)));
 }
 
 /** Returns the first registers below `prefix`, above the key `after` if there is one. */
 export function readPage(database: Database, prefix: string, after: string | undefined): Register[] {
-  database.data.resetReadTxn();
   const below = databaseKey(prefix);
   const start = after === undefined ? below : keySuccessor(databaseKey(after));
   const end = prefixSuccessor(below) as Uint8Array;
   const range = database.data.getRange({ start, end, limit: REGISTERS_PER_PAGE });
-  return Array.from(range, ({ key, value }) =>
-    decodeEnvelope(decodeUtf8(key.subarray(REGISTER_SPACE.length)), value),
+  return readFrom(database, () =>
+    Array.from(range, ({ key, value }) =>
+      decodeEnvelope(decodeUtf8(key.subarray(REGISTER_SPACE.length)), value),
+    ),
   );
 }
 
@@ -58,8 +57,6 @@ export function swapGroup(
     }
     return { result: { applied: true } };
   };
-  // Whoever waits with a snapshot open keeps LMDB from reusing pages.
-  database.data.resetReadTxn();
   try {
     writeTo(database, () => {
       withdrawn = !begin();

@@ -1,11 +1,16 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { checkMarker, closeDatabase, openDatabase } from '../../src/lmdb/database.ts';
+import { checkMarker, closeDatabase, type Database, openDatabase } from '../../src/lmdb/database.ts';
 import { createLockFile } from '../../src/lmdb/lock-file.ts';
+import { readPage, readRegisters, swapGroup } from '../../src/lmdb/transactions.ts';
 
-test('a file is marked once its name is durable, and flushes no directory after that', async () => {
+const MIB = 1024 * 1024;
+
+async function newDatabase(): Promise<{ database: Database; path: string }> {
   const directory = await mkdtemp(join(tmpdir(), 'clortho-registers-'));
   const path = join(directory, 'registers.mdb');
   const database = await openDatabase(path);
@@ -13,6 +18,21 @@ test('a file is marked once its name is durable, and flushes no directory after 
     await closeDatabase(database);
     await rm(directory, { recursive: true });
   });
+  return { database, path };
+}
+
+function overwrite(database: Database, version: number): void {
+  const outcomes = swapGroup(
+    database,
+    [[{ key: 'k', expect: version, value: new Uint8Array(MIB / 8) }]],
+    () => true,
+  );
+  expect(outcomes).toEqual([{ result: { applied: true } }]);
+}
+
+test('a file is marked once its name is durable, and flushes no directory after that', async () => {
+  const { database, path } = await newDatabase();
+  const directory = dirname(path);
   const flushed: string[] = [];
   const open = (failing?: string, code?: string): Promise<void> =>
     checkMarker(database, path, true, async (flushing) => {
@@ -44,4 +64,30 @@ test('a lock file that somebody else made meanwhile stays, and nothing is left b
   await createLockFile(join(directory, 'lock'), 10);
   expect(await readFile(join(directory, 'lock'), 'utf8')).toBe('in use');
   expect(await readdir(directory)).toEqual(['lock']);
+});
+
+test('a reader that was killed does not let the file grow with every commit', async () => {
+  const { database, path } = await newDatabase();
+  overwrite(database, 0);
+  const script = fileURLToPath(new URL('dies-reading.mjs', import.meta.url));
+  expect(spawnSync(process.execPath, [script, path]).signal).toBe('SIGKILL');
+  for (let version = 1; version < 40; version += 1) overwrite(database, version);
+  expect((await stat(path)).size).toBeLessThan(2 * MIB);
+});
+
+test('no read keeps its snapshot: a process that is stopped after it would let the file grow', async () => {
+  const { database, path } = await newDatabase();
+  const snapshots = (): string[] => database.data.readerList().match(/ \d+$/gm) ?? [];
+  await checkMarker(database, path, true);
+  overwrite(database, 0);
+  for (const read of [
+    () => checkMarker(database, path, false),
+    () => readRegisters(database, ['k']),
+    () => readPage(database, '', undefined),
+  ]) {
+    await read();
+    expect(snapshots()).toEqual([]);
+  }
+  database.data.get(new Uint8Array(1));
+  expect(snapshots()).toHaveLength(1);
 });
