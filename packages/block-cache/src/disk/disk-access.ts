@@ -128,25 +128,30 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
   const mayTry = (part: Part): boolean => !isClosed && !isHung() && part.allows();
   const mayRead = (): boolean => mayTry(reads) && (waitedMs < WAIT_MS_MAX || reads.places.waiting === 0);
 
-  const noteRead = (isPage: boolean, tookMs: number): void => {
+  const noteTime = (isPage: boolean, tookMs: number): void => {
     const arePagesSlow = isPage && pageReads.add(tookMs);
-    if (isPage) havePagesFailed = false;
     if (allReads.add(tookMs) || arePagesSlow) reads.stop(new ClorthoError('CLORTHO_UNAVAILABLE', TOO_SLOW));
-    else if (!havePagesFailed && pageReads.isWell && allReads.isWell) reads.succeeded();
   };
+
+  const verdictOfRead = (isPage: boolean, beganMs: number): Verdict => ({
+    succeeded() {
+      noteTime(isPage, idleMs() - beganMs);
+      if (!reads.allows()) return;
+      if (isPage) havePagesFailed = false;
+      if (!havePagesFailed && pageReads.isWell && allReads.isWell) reads.succeeded();
+    },
+    failed() {
+      havePagesFailed ||= isPage;
+      // To fail fast makes up for nothing.
+      noteTime(isPage, Math.max(options.slowMs, idleMs() - beganMs));
+    },
+  });
 
   const read = <T>(task: (io: FileIo) => Promise<T>, isPage: boolean): Promise<T | undefined> => {
     const since = options.clock.monotonic();
     return reads.places.run(async () => {
       waitedMs = options.clock.monotonic() - since;
-      if (!mayRead()) return undefined;
-      const beganMs = idleMs();
-      return attempt(reads, task, () => true, {
-        succeeded: () => noteRead(isPage, idleMs() - beganMs),
-        failed() {
-          havePagesFailed ||= isPage;
-        },
-      });
+      return mayRead() ? attempt(reads, task, () => true, verdictOfRead(isPage, idleMs())) : undefined;
     });
   };
 

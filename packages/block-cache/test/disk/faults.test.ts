@@ -1,6 +1,6 @@
 /** A disk that is full, broken, read-only or gone: the cache is off for a while, says so once, and reads go on. */
 import { describe, expect, it } from 'vitest';
-import { bytesOf, expectBytes, fetchOf, objectOf, opened, PAGE } from './fixture.ts';
+import { bytesOf, expectBytes, fetchOf, gateAt, objectOf, opened, PAGE } from './fixture.ts';
 import { type Call, MemoryFiles } from './memory-files.ts';
 
 const object = objectOf('sst/one.sst', 4 * PAGE);
@@ -151,6 +151,22 @@ describe('a broken disk', () => {
       await cache.settled();
     }
     expect(cache.stats()).toMatchObject({ state: 'off', failures: 3 });
+    expect(kinds()).toEqual(['reads-stopped']);
+  });
+
+  it('is not said to work for a page that was under way when reads stopped', async () => {
+    const { cache, files, clock, kinds } = await opened(16);
+    await cache.put(object, 0, bytesOf(object, 0, object.bytes));
+    const gate = gateAt('read', files);
+    const early = cache.get(object, 0, 10);
+    await gate.reached;
+    files.gate = () => Promise.resolve();
+    files.fault = (call, position) => (call === 'read' && position >= slotAt(1) ? 'EIO' : undefined);
+    for (const page of [1, 2, 3]) await cache.get(object, page * PAGE, 10);
+    gate.open();
+    expectBytes(await early, bytesOf(object, 0, 10));
+    clock.ms += 30_000;
+    await cache.get(other, 0, 10);
     expect(kinds()).toEqual(['reads-stopped']);
   });
 

@@ -212,6 +212,21 @@ describe('a disk that is slow', () => {
     expect(kinds()).toEqual(['reads-stopped']);
   });
 
+  it('is left alone, too, where every other page takes so long that it is given up', async () => {
+    const { cache, files, clock, kinds, hitsOf } = await idleCache();
+    for (let round = 0; round < 10; round += 1) {
+      await hitsOf(1, 1);
+      await cache.put(other, 0, bytesOf(other, 0, PAGE));
+      files.gate = async (call, position) => {
+        if (call === 'read' && position > FIRST_SLOT + 4 * PAGE) await clock.sleep(2400);
+      };
+      const get = cache.get(other, 0, 10);
+      await clock.pass(2600);
+      await get;
+    }
+    expect(kinds()).toEqual(['reads-stopped']);
+  });
+
   it('no more is not given up for a tag that is late, although no page was read since', async () => {
     const { cache, files, clock, hitsOf } = await idleCache();
     await hitsOf(20, 300);

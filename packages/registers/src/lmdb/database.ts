@@ -129,12 +129,13 @@ export async function checkMarker(
   flush?: (directory: string) => Promise<void>,
 ): Promise<void> {
   const { data } = database;
-  const [marker, count] = readFrom(
-    database,
-    () => [data.get(MARKER_KEY), data.getCount({ limit: 1 })] as const,
-  );
-  if (marker !== undefined && equalBytes(marker, MARKER)) return;
-  if (count > 0) {
+  const content = readFrom(database, () => {
+    const marker = data.get(MARKER_KEY);
+    if (marker !== undefined && equalBytes(marker, MARKER)) return 'registers';
+    return data.getCount({ limit: 1 }) > 0 ? 'foreign' : 'none';
+  });
+  if (content === 'registers') return;
+  if (content === 'foreign') {
     throw new ClorthoError('CLORTHO_CORRUPT', `the file holds no registers: file=${path}`);
   }
   if (!create) throw new ClorthoError('CLORTHO_NOT_FOUND', `no registers here: directory=${dirname(path)}`);

@@ -10,7 +10,7 @@ import { lostSwap } from '../compare.ts';
 import { decodeEnvelope, encodeEnvelope } from '../envelope.ts';
 import type { Register, RegisterChange } from '../register-store.ts';
 import { type Database, readFrom, writeTo } from './database.ts';
-import { databaseKey, REGISTER_SPACE } from './database-keys.ts';
+import { databaseKey, MARKER_KEY, REGISTER_SPACE } from './database-keys.ts';
 import { encodeFailure, type Failure, REGISTERS_PER_PAGE, type SwapOutcome } from './messages.ts';
 
 /** Returns registers, all of one moment. */
@@ -24,11 +24,13 @@ export function readPage(database: Database, prefix: string, after: string | und
   const start = after === undefined ? below : keySuccessor(databaseKey(after));
   const end = prefixSuccessor(below) as Uint8Array;
   const range = database.data.getRange({ start, end, limit: REGISTERS_PER_PAGE });
-  return readFrom(database, () =>
-    Array.from(range, ({ key, value }) =>
+  return readFrom(database, () => {
+    // This throws where the process was taken for dead; a range would seem empty.
+    database.data.get(MARKER_KEY);
+    return Array.from(range, ({ key, value }) =>
       decodeEnvelope(decodeUtf8(key.subarray(REGISTER_SPACE.length)), value),
-    ),
-  );
+    );
+  });
 }
 
 /**

@@ -75,6 +75,15 @@ test('a reader that was killed does not let the file grow with every commit', as
   expect((await stat(path)).size).toBeLessThan(2 * MIB);
 });
 
+test('a process that was taken for dead is told so, and is given no empty list', async () => {
+  const { database, path } = await newDatabase();
+  overwrite(database, 0);
+  await readFile(`${path}-lock`);
+  // Whoever opens the file finds that nobody else has it.
+  spawnSync(process.execPath, [fileURLToPath(new URL('dies-reading.mjs', import.meta.url)), path]);
+  expect(() => readPage(database, '', undefined)).toThrow('MDB_BAD_RSLOT');
+});
+
 test('no read keeps its snapshot: a process that is stopped after it would let the file grow', async () => {
   const { database, path } = await newDatabase();
   const snapshots = (): string[] => database.data.readerList().match(/ \d+$/gm) ?? [];
