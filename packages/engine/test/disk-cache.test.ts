@@ -338,6 +338,29 @@ describe('a disk that fails', () => {
   }
 });
 
+it('a disk whose reads take long is gone round, unless `slowMs` allows for it', async () => {
+  const scene = await newScene('compacted');
+  let delayMs = 0;
+  const files = hookedFiles((call) =>
+    call === 'read' && delayMs > 0 ? systemClock.sleep(delayMs) : undefined,
+  );
+  const diskCache = { directory: scene.directory, files };
+  expect(await codeOf(() => scene.open({ diskCache: { ...diskCache, slowMs: 0 } }))).toBe('CLORTHO_INVALID');
+  await using hasty = await scene.open({ cacheBytes: 0, diskCache });
+  await hasty.warm();
+  await using patient = await scene.open({ cacheBytes: 0, diskCache: { ...diskCache, slowMs: 60_000 } });
+  await expectRow(patient, 0);
+  delayMs = 500;
+  for (let round = 0; round < 10 && scene.events.length === 0; round += 1) {
+    const rows = [0, 1000, 2000].map((first) => first + 100 * round);
+    await Promise.all([patient, hasty].flatMap((store) => rows.map((row) => expectRow(store, row))));
+  }
+  delayMs = 0;
+  expect(scene.events).toMatchObject([{ type: 'diskCache', kind: 'reads-stopped' }]);
+  expect((await hasty.stats()).diskCache?.state).toBe('off');
+  expect((await patient.stats()).diskCache?.state).toBe('on');
+});
+
 describe('a disk whose writes take long', () => {
   async function slowScene(options: OpenOptions) {
     const scene = await newScene('compacted');

@@ -200,6 +200,22 @@ describe('a disk that is slow', () => {
       expect(calls).toBe(callsBy);
       clock.ms += 30_000;
     }
+    files.gate = () => Promise.resolve();
+    await cache.get(other, 0, 10); // One that is fast does not make up for them.
+    expect(kinds()).toEqual(['reads-stopped']);
+  });
+
+  it('for pages alone is left alone, however many tags are fast', async () => {
+    const { cache, clock, kinds, hitsOf } = await idleCache();
+    const readTags = async (): Promise<void> => {
+      for (let read = 0; read < 50; read += 1) await cache.get(other, 0, 10);
+    };
+    for (let round = 0; round < 8; round += 1) {
+      await readTags();
+      await hitsOf(1, 300);
+    }
+    clock.ms += 30_000;
+    await readTags();
     expect(kinds()).toEqual(['reads-stopped']);
   });
 

@@ -3,7 +3,7 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkMarker, closeDatabase, type Database, openDatabase } from '../../src/lmdb/database.ts';
 import { createLockFile } from '../../src/lmdb/lock-file.ts';
 import { readPage, readRegisters, swapGroup } from '../../src/lmdb/transactions.ts';
@@ -75,9 +75,17 @@ test('a reader that was killed does not let the file grow with every commit', as
   expect((await stat(path)).size).toBeLessThan(2 * MIB);
 });
 
+test('nobody is taken for dead while the file does not grow', async () => {
+  const { database } = await newDatabase();
+  const check = vi.spyOn(database.data, 'readerCheck');
+  for (let version = 0; version < 40; version += 1) overwrite(database, version);
+  expect(check).not.toHaveBeenCalled();
+});
+
 test('a process that was taken for dead is told so, and is given no empty list', async () => {
   const { database, path } = await newDatabase();
   overwrite(database, 0);
+  expect(readPage(database, '', undefined)).toHaveLength(1);
   await readFile(`${path}-lock`);
   // Whoever opens the file finds that nobody else has it.
   spawnSync(process.execPath, [fileURLToPath(new URL('dies-reading.mjs', import.meta.url)), path]);
