@@ -3,7 +3,7 @@ import { type Clock, systemClock } from '@clortho/base';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
 import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
-import { hookedObjects, newBackends, objectKeys } from './support/backends.ts';
+import { hookedObjects, newBackends, newGate, objectKeys } from './support/backends.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
 import { countTurns } from './support/turns.ts';
 
@@ -92,11 +92,14 @@ describe('a first get', () => {
     'leaves no request behind a store that is closed; who waits for one is told so: %s',
     async (neverAborted) => {
       const signals: (AbortSignal | undefined)[] = [];
+      const asked = newGate();
+      asked.open();
       // By its name: requests that go through a disk come in any order.
       const openedAhead = (await objectKeys(backends.objects, 'sst/')).at(-3);
       const objects = hookedObjects(backends.objects, async (_, key, signal) => {
         if (key !== openedAhead) return;
         signals.push(signal);
+        await asked.wait();
         await systemClock.sleep(10_000, signal);
       });
       // A disk takes its time to close.
@@ -107,6 +110,7 @@ describe('a first get', () => {
       });
       await store.get(keyOf(1), { family, signal: neverAborted });
       const waiting = codeOf(() => store.get(keyOf(2), { family }));
+      await asked.reached;
       await systemClock.sleep(5);
       await store.close();
       expect(signals.map((signal) => signal?.aborted)).toEqual([true]);
