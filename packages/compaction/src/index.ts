@@ -64,12 +64,6 @@ export { clipRangeDeletes, type KeyRange } from './versions/clip-range-deletes.t
 export { collectGroup, collectGroupBackward, type LookUp } from './versions/collect-group.ts';
 export { type HistoryEntry, historyOf, historyWithNewest } from './versions/history-of.ts';
 export { type Life, livesOf } from './versions/lives-of.ts';
-export {
-  NO_FRAGMENT,
-  NO_RANGE_DELETE,
-  RangeDeleteIndex,
-  type RangeDeletes,
-} from './versions/range-delete-index.ts';
 export { type Resolved, resolveAt } from './versions/resolve-at.ts';
 export { VersionGroup } from './versions/version-group.ts';
 export { isExpired, type VersionRules } from './versions/version-rules.ts';

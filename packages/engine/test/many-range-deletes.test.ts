@@ -1,6 +1,6 @@
 /** Files with many range deletes, up to more than a call takes arguments. */
 import { type Clock, ClorthoError, encodeUtf8, systemClock } from '@clortho/base';
-import { RangeDeleteIndex } from '@clortho/compaction';
+import { RangeDeleteIndex } from '@clortho/sst';
 import { type ModelOperation, referenceModel } from '@clortho/testkit';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';

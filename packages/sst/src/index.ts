@@ -44,6 +44,12 @@ export type { OnProgress } from './reader/block-reader.ts';
 export type { SstCursorOptions } from './reader/cursor-options.ts';
 export { fileSource } from './reader/file-source.ts';
 export { FoundRow } from './reader/found-row.ts';
+export {
+  NO_FRAGMENT,
+  NO_RANGE_DELETE,
+  RangeDeleteIndex,
+  type RangeDeletes,
+} from './reader/range-delete-index.ts';
 export type { SstScanOptions } from './reader/scan-options.ts';
 export type { SstSource } from './reader/source.ts';
 export {

@@ -7,9 +7,9 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { decodeUtf8, encodeUtf8 } from '@clortho/base';
+import { RangeDeleteIndex } from '@clortho/sst';
 import { rangesOverlap } from '../../src/strategy/runs.ts';
 import { historyOf, historyWithNewest } from '../../src/versions/history-of.ts';
-import { RangeDeleteIndex } from '../../src/versions/range-delete-index.ts';
 import { type Resolved, resolveAt } from '../../src/versions/resolve-at.ts';
 import { VersionGroup } from '../../src/versions/version-group.ts';
 import { type VersionRules } from '../../src/versions/version-rules.ts';

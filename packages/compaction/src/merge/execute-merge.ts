@@ -11,11 +11,10 @@
  *   only files that nobody refers to.
  */
 import { type Clock, systemClock, throwIfAborted } from '@clortho/base';
-import { MergingCursor, SparePieces, WorkMemory } from '@clortho/sst';
+import { MergingCursor, RangeDeleteIndex, SparePieces, WorkMemory } from '@clortho/sst';
 import { loadCollector } from '../collector/load-collector.ts';
 import { loadFilter } from '../filter/load-filter.ts';
 import { loadOperator } from '../operator/load-operator.ts';
-import { RangeDeleteIndex } from '../versions/range-delete-index.ts';
 import { InputCursor } from './input-cursor.ts';
 import {
   type MergeIo,

@@ -16,9 +16,8 @@
  * - An operand known to rest on nothing becomes a put, so that what it rested on need not stay.
  * - Range deletes are not applied: they stay in delta, beside the rows.
  */
-import { DELETE, MERGE, NEVER, PUT, type RowKind, VALUE_BYTES_MAX } from '@clortho/sst';
+import { DELETE, MERGE, NEVER, NO_FRAGMENT, PUT, type RowKind, VALUE_BYTES_MAX } from '@clortho/sst';
 import { mergeValues } from '../operator/merge-operator.ts';
-import { NO_FRAGMENT } from '../versions/range-delete-index.ts';
 import type { VersionGroup } from '../versions/version-group.ts';
 import { isExpired } from '../versions/version-rules.ts';
 import { isKept, type MergeRules, type RowSink, visibleUntil } from './merge-rules.ts';

@@ -12,8 +12,7 @@
  * - Expiry does not end a life: it depends on the time of the read. It does decide what an operand is applied to. What
  *   expires at its very timestamp has no life.
  */
-import { DELETE, MERGE, NEVER } from '@clortho/sst';
-import { NO_FRAGMENT } from './range-delete-index.ts';
+import { DELETE, MERGE, NEVER, NO_FRAGMENT } from '@clortho/sst';
 import type { VersionGroup } from './version-group.ts';
 import { expiryOf, type VersionRules } from './version-rules.ts';
 

@@ -15,9 +15,8 @@
  * that ended at the operand's timestamp counts as dead: compaction turns an operand that supersedes a base row into
  * a put together with ending that row, so a row that an operand ended never stands beside the operand.
  */
-import { DELETE, MERGE } from '@clortho/sst';
+import { DELETE, MERGE, NO_FRAGMENT } from '@clortho/sst';
 import { type MergeOperator, mergeValues } from '../operator/merge-operator.ts';
-import { NO_FRAGMENT } from './range-delete-index.ts';
 import type { VersionGroup } from './version-group.ts';
 import { expiryOf, type VersionRules } from './version-rules.ts';
 

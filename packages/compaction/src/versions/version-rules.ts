@@ -1,8 +1,7 @@
 /** What a family says about its versions; the same rules serve reads, history and compaction. */
-import { NEVER, PUT } from '@clortho/sst';
+import { NEVER, PUT, type RangeDeletes } from '@clortho/sst';
 import { filteredAt, type RowFilter } from '../filter/row-filter.ts';
 import type { MergeOperator } from '../operator/merge-operator.ts';
-import type { RangeDeletes } from './range-delete-index.ts';
 import type { VersionGroup } from './version-group.ts';
 
 /** The rules by which versions of a key become values. */

@@ -1,7 +1,7 @@
 /** Strategies and merges over real files: whatever is planned, done and committed, every readable answer stays. */
 import { isDeepStrictEqual } from 'node:util';
 import { decodeUtf8, encodeUtf8, equalBytes } from '@clortho/base';
-import { DELETE, END, MERGE, PUT, type RangeDelete, type Row } from '@clortho/sst';
+import { DELETE, END, MERGE, PUT, type RangeDelete, RangeDeleteIndex, type Row } from '@clortho/sst';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ArrayCursor } from '../../sim/array-cursor.ts';
@@ -21,7 +21,6 @@ import {
   type MovePlan,
   manualStrategy,
   type Plan,
-  RangeDeleteIndex,
   type RowFilter,
   replacementOf,
   resolveAt,

@@ -1,13 +1,12 @@
 /** The rules of visibility, boundary by boundary. */
 import { decodeUtf8, encodeUtf8 } from '@clortho/base';
-import { DELETE, MERGE, PUT, type RangeDelete, type Row, type RowKind } from '@clortho/sst';
+import { DELETE, MERGE, PUT, type RangeDelete, RangeDeleteIndex, type Row, type RowKind } from '@clortho/sst';
 import { describe, expect, it } from 'vitest';
 import { ArrayCursor } from '../../sim/array-cursor.ts';
 import {
   appendOperator,
   collectGroup,
   historyOf,
-  RangeDeleteIndex,
   resolveAt,
   VersionGroup,
   type VersionRules,

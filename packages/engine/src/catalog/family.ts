@@ -15,11 +15,10 @@ import {
   loadOperator,
   type MergeOperator,
   type OperatorReference,
-  type RangeDeletes,
   type RowFilter,
   type VersionRules,
 } from '@clortho/compaction';
-import { type CollectorDefinition, checkCollectors, codecByName } from '@clortho/sst';
+import { type CollectorDefinition, checkCollectors, codecByName, type RangeDeletes } from '@clortho/sst';
 import { timestampOf } from '../input/time.ts';
 import type { FamilyKind, FamilyOptions, RetentionOptions } from '../options.ts';
 import {

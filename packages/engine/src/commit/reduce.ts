@@ -13,9 +13,17 @@
  * - Rows are numbers: their bytes stay where they were gathered.
  */
 import { compareBytes, compareSlices, type Steps } from '@clortho/base';
-import { mergeValues, RangeDeleteIndex } from '@clortho/compaction';
+import { mergeValues } from '@clortho/compaction';
 import type { ShardMap } from '@clortho/manifest';
-import { DELETE, MERGE, PUT, type RowKind, sortKeySlicesInSteps, sortKeys } from '@clortho/sst';
+import {
+  DELETE,
+  MERGE,
+  PUT,
+  RangeDeleteIndex,
+  type RowKind,
+  sortKeySlicesInSteps,
+  sortKeys,
+} from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { ParsedBatch } from '../input/batch.ts';
 import { type Columns, gatherColumns } from './columns.ts';

@@ -5,8 +5,13 @@
  * - There is one fragment, which stands for the key that was located last.
  */
 import { compareBytes } from '@clortho/base';
-import { NO_RANGE_DELETE, type RangeDeleteIndex, type RangeDeletes } from '@clortho/compaction';
-import { NEVER, type RangeDelete } from '@clortho/sst';
+import {
+  NEVER,
+  NO_RANGE_DELETE,
+  type RangeDelete,
+  type RangeDeleteIndex,
+  type RangeDeletes,
+} from '@clortho/sst';
 
 /** So many times does a cover go on in another index, in a millisecond or two. */
 const COVER_PIECES_MAX = 1024;

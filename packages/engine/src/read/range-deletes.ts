@@ -10,9 +10,9 @@
  * Base has none: compaction turns a range delete that reaches it into the end of what it covered.
  */
 import { allSteps, type Steps } from '@clortho/base';
-import { clipRangeDeletes, RangeDeleteIndex, type RangeDeletes } from '@clortho/compaction';
+import { clipRangeDeletes } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
-import { BLOCKED, type RangeDelete, type Sst } from '@clortho/sst';
+import { BLOCKED, type RangeDelete, RangeDeleteIndex, type RangeDeletes, type Sst } from '@clortho/sst';
 import { Pace } from '../pace.ts';
 import type { Tables } from '../view/tables.ts';
 import { RangeDeleteUnion } from './range-delete-union.ts';
@@ -118,9 +118,9 @@ async function load(tables: Tables, group: Group): Promise<void> {
 /** Comes to the index of a group; `opened` are its files. */
 function* indexOf({ files }: Group, opened: readonly Sst[]): Steps<RangeDeleteIndex | null> {
   const ranges: RangeDelete[] = [];
-  for (const [at, { rangeDeletes }] of opened.entries()) {
-    for (let from = 0; from < rangeDeletes.length; from += AT_ONCE_MAX) {
-      ranges.push(...clipRangeDeletes(rangeDeletes.slice(from, from + AT_ONCE_MAX), files[at] as FileEntry));
+  for (const [at, sst] of opened.entries()) {
+    for (const some of sst.rangeDeletesBy(AT_ONCE_MAX)) {
+      ranges.push(...clipRangeDeletes(some, files[at] as FileEntry));
       yield;
     }
   }

@@ -1,8 +1,8 @@
 /** Range deletes in several indexes: they answer as one index of all does, and the indexes are few. */
 import { systemClock } from '@clortho/base';
-import { RangeDeleteIndex } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { RangeDelete } from '@clortho/sst';
+import { RangeDeleteIndex } from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { RangeDeleteUnion } from '../../src/read/range-delete-union.ts';

@@ -43,10 +43,14 @@ export function decodeByteStrings(section: Section, count: number, bytesMax: num
   return { bytes: copyBytes(section.bytes, from, from + total), starts, length: lengths.constant };
 }
 
+/** Returns where string `index` begins in the bytes; for their count, where the last one ends. */
+export function byteStringStartAt({ starts, length }: ByteStrings, index: number): number {
+  return starts === undefined ? index * length : (starts[index] as number);
+}
+
 /** Returns string `index`, a view. */
-export function byteStringAt({ bytes, starts, length }: ByteStrings, index: number): Uint8Array {
-  if (starts === undefined) return bytes.subarray(index * length, (index + 1) * length);
-  return bytes.subarray(starts[index], starts[index + 1]);
+export function byteStringAt(strings: ByteStrings, index: number): Uint8Array {
+  return strings.bytes.subarray(byteStringStartAt(strings, index), byteStringStartAt(strings, index + 1));
 }
 
 /** Returns the memory that strings hold, in bytes. */

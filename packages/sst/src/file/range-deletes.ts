@@ -6,11 +6,17 @@
  * Invariants:
  * - Sorted by start, then timestamp descending, then end; every start is below its end.
  */
-import { compareBytes } from '@clortho/base';
-import { byteStringAt, decodeByteStrings, encodeByteStrings } from '../column/byte-strings.ts';
-import { encodeIntegers, integerAt } from '../column/integers.ts';
+import { compareBytes, compareSlices } from '@clortho/base';
+import {
+  type ByteStrings,
+  byteStringAt,
+  byteStringStartAt,
+  decodeByteStrings,
+  encodeByteStrings,
+} from '../column/byte-strings.ts';
+import { encodeIntegers, type Integers, integerAt } from '../column/integers.ts';
 import { encodeKeyList } from '../column/key-list.ts';
-import { decodeKeys, keyStartAt } from '../column/keys.ts';
+import { decodeKeys, type Keys, keyStartAt } from '../column/keys.ts';
 import { decodeTimestamps } from '../column/timestamps.ts';
 import { BOUND_BYTES_MAX, RANGE_DELETES_MAX } from '../limits.ts';
 import type { RangeDelete } from '../row.ts';
@@ -35,31 +41,90 @@ export function encodeRangeDeletes(sink: ByteSink, ranges: readonly RangeDelete[
   );
 }
 
-/**
- * Decodes range deletes; with `timestamp`, all have that one (the file stores none).
- *
- * @throws {ClorthoError} `CLORTHO_CORRUPT`.
- */
-export function decodeRangeDeletes(section: Section, timestamp: number | undefined): RangeDelete[] {
-  // An end is longer than nothing, so each range takes a byte at least.
-  const count = takeVarint(section, Math.min(RANGE_DELETES_MAX, section.bytes.length));
-  const starts = decodeKeys(section, count, BOUND_BYTES_MAX);
-  const ends = decodeByteStrings(section, count, BOUND_BYTES_MAX);
-  const timestamps = decodeTimestamps(section, count, timestamp);
-  endSection(section);
-  const ranges: RangeDelete[] = [];
-  for (let index = 0; index < count; index += 1) {
-    const start = starts.keyBytes.subarray(keyStartAt(starts, index), keyStartAt(starts, index + 1));
-    const end = byteStringAt(ends, index);
-    if (compareBytes(start, end) >= 0) throw corruptSection(section, 'range delete is empty');
-    const range = { start, end, timestamp: integerAt(timestamps, index) };
-    const before = ranges[index - 1];
-    if (before !== undefined && compareRangeDeletes(before, range) > 0) {
-      throw corruptSection(section, `range delete ${index} out of order`);
+/** The range deletes of a file, in their columns: to make an object of each takes many times as long as to decode and check them. */
+export class RangeDeleteColumns {
+  readonly length: number;
+  readonly #starts: Keys;
+  readonly #ends: ByteStrings;
+  readonly #timestamps: Integers;
+
+  /**
+   * Decodes them; with `timestamp`, all have that one (the file stores none).
+   *
+   * @throws {ClorthoError} `CLORTHO_CORRUPT`.
+   */
+  constructor(section: Section, timestamp: number | undefined) {
+    // An end is longer than nothing, so each range takes a byte at least.
+    this.length = takeVarint(section, Math.min(RANGE_DELETES_MAX, section.bytes.length));
+    this.#starts = decodeKeys(section, this.length, BOUND_BYTES_MAX);
+    this.#ends = decodeByteStrings(section, this.length, BOUND_BYTES_MAX);
+    this.#timestamps = decodeTimestamps(section, this.length, timestamp);
+    endSection(section);
+    for (let index = 0; index < this.length; index += 1) {
+      if (this.#isEmpty(index)) throw corruptSection(section, 'range delete is empty');
+      if (index > 0 && this.#compare(index - 1, index) > 0)
+        throw corruptSection(section, `range delete ${index} out of order`);
     }
-    ranges.push(range);
   }
-  return ranges;
+
+  /** How long all bounds are together. */
+  get boundBytes(): number {
+    return keyStartAt(this.#starts, this.length) + this.#ends.bytes.length;
+  }
+
+  /** Returns those of `[from, to)` that there are; their bounds are views. */
+  slice(from = 0, to: number = this.length): RangeDelete[] {
+    const starts = this.#starts;
+    const ranges: RangeDelete[] = [];
+    for (let index = from; index < Math.min(to, this.length); index += 1) {
+      ranges.push({
+        start: starts.keyBytes.subarray(keyStartAt(starts, index), keyStartAt(starts, index + 1)),
+        end: byteStringAt(this.#ends, index),
+        timestamp: integerAt(this.#timestamps, index),
+      });
+    }
+    return ranges;
+  }
+
+  #isEmpty(index: number): boolean {
+    const starts = this.#starts;
+    const ends = this.#ends;
+    return (
+      compareSlices(
+        starts.keyBytes,
+        keyStartAt(starts, index),
+        keyStartAt(starts, index + 1),
+        ends.bytes,
+        byteStringStartAt(ends, index),
+        byteStringStartAt(ends, index + 1),
+      ) >= 0
+    );
+  }
+
+  /** As {@link compareRangeDeletes}. */
+  #compare(left: number, right: number): number {
+    const starts = this.#starts;
+    const ends = this.#ends;
+    return (
+      compareSlices(
+        starts.keyBytes,
+        keyStartAt(starts, left),
+        keyStartAt(starts, left + 1),
+        starts.keyBytes,
+        keyStartAt(starts, right),
+        keyStartAt(starts, right + 1),
+      ) ||
+      integerAt(this.#timestamps, right) - integerAt(this.#timestamps, left) ||
+      compareSlices(
+        ends.bytes,
+        byteStringStartAt(ends, left),
+        byteStringStartAt(ends, left + 1),
+        ends.bytes,
+        byteStringStartAt(ends, right),
+        byteStringStartAt(ends, right + 1),
+      )
+    );
+  }
 }
 
 /** The order of range deletes in a file. */

@@ -2,6 +2,7 @@
 import { ClorthoError, copyBytes, intervalOf } from '@clortho/base';
 import { checkAsOf, checkBytes } from '../arguments.ts';
 import { BLOCKED, ROW, type Row, type Step } from '../row.ts';
+import type { RangeDeleteIndex } from './range-delete-index.ts';
 import type { SstScanOptions } from './scan-options.ts';
 import type { Sst } from './sst.ts';
 import { isVisible, LATEST, rowOf, showsKey } from './visible.ts';
@@ -10,7 +11,11 @@ const READ_AHEAD_BYTES = 256 * 1024;
 const BOUNDS = ['gt', 'gte', 'lt', 'lte', 'prefix'] as const;
 
 /** Yields what is visible at the time asked for, one row per key, in order of keys. */
-export async function* scanRows(sst: Sst, options: SstScanOptions): AsyncGenerator<Row, void, undefined> {
+export async function* scanRows(
+  sst: Sst,
+  ranges: RangeDeleteIndex | undefined,
+  options: SstScanOptions,
+): AsyncGenerator<Row, void, undefined> {
   const { reverse = false, limit = Number.POSITIVE_INFINITY, asOf = LATEST, mayMatch, signal } = options;
   if (!(limit >= 0)) throw new ClorthoError('CLORTHO_INVALID', `limit is not a count: limit=${limit}`);
   checkAsOf(asOf);
@@ -44,7 +49,7 @@ export async function* scanRows(sst: Sst, options: SstScanOptions): AsyncGenerat
       }
     }
     if (reverse || !same) {
-      newest = isVisible(cursor, sst.rangeDeletes, asOf)
+      newest = isVisible(cursor, ranges, asOf)
         ? rowOf(cursor, copyBytes(cursor.keyBytes, cursor.keyStart, cursor.keyEnd))
         : undefined;
     }

@@ -7,7 +7,7 @@
  * - The file is immutable, so everything here may be used by any number of callers at the same time.
  */
 import type { FileHandle } from 'node:fs/promises';
-import { copyBytes, type Hash64, hashBytes, isClorthoError } from '@clortho/base';
+import { ClorthoError, copyBytes, type Hash64, hashBytes, isClorthoError } from '@clortho/base';
 import { checkAsOf, checkBytes } from '../arguments.ts';
 import type { CollectorDefinition, Statistics } from '../collector/collector.ts';
 import { integerAt } from '../column/integers.ts';
@@ -22,6 +22,7 @@ import { BlockReader, type FileBytes, type OnProgress } from './block-reader.ts'
 import type { SstCursorOptions } from './cursor-options.ts';
 import { fileSource } from './file-source.ts';
 import type { FoundRow } from './found-row.ts';
+import { RangeDeleteIndex } from './range-delete-index.ts';
 import type { SstScanOptions } from './scan-options.ts';
 import { scanRows } from './scan-rows.ts';
 import type { SstSource } from './source.ts';
@@ -98,14 +99,14 @@ export class Sst {
   readonly summary: SstSummary;
   /** File-level statistics of the collectors given, decoded. */
   readonly statistics: Statistics;
-  /** Sorted by start, then newest first, timestamps resolved. */
-  readonly rangeDeletes: readonly RangeDelete[];
   /** The memory that the open file holds besides blocks, in bytes. */
   readonly tailWeight: number;
   readonly #tail: Tail;
   readonly #blocks: BlockReader;
   readonly #statistics: FileStatistics;
   readonly #cursors: SstCursor[] = [];
+  #rangeDeletes: readonly RangeDelete[] | undefined;
+  #rangeDeleteIndex: RangeDeleteIndex | undefined;
 
   private constructor(tailBytes: Uint8Array, bytes: FileBytes, options: SstOpenOptions) {
     const {
@@ -125,7 +126,6 @@ export class Sst {
     this.#statistics = new FileStatistics(collectors, collected, tail.index);
     this.summary = summaryOf(tail.properties, tailBytesOf(tail.footer), size);
     this.statistics = this.#statistics.file;
-    this.rangeDeletes = tail.rangeDeletes;
     this.tailWeight = weightOf(tail);
   }
 
@@ -169,6 +169,25 @@ export class Sst {
   ): Promise<Sst> {
     const { size } = await handle.stat();
     return Sst.open(fileSource(handle), { ...options, size }, signal);
+  }
+
+  /** The range deletes, sorted by start, then newest first, timestamps resolved. They are made when first asked for, in a microsecond each. */
+  get rangeDeletes(): readonly RangeDelete[] {
+    this.#rangeDeletes ??= this.#tail.rangeDeletes?.slice() ?? [];
+    return this.#rangeDeletes;
+  }
+
+  /**
+   * Yields so many of {@link rangeDeletes} at a time, made anew, for callers that pause in between.
+   *
+   * @throws {ClorthoError} `CLORTHO_INVALID` unless `count` is a positive integer.
+   */
+  *rangeDeletesBy(count: number): Generator<RangeDelete[], void, undefined> {
+    if (!Number.isSafeInteger(count) || count < 1)
+      throw new ClorthoError('CLORTHO_INVALID', `count is not a positive integer: count=${count}`);
+    const columns = this.#tail.rangeDeletes;
+    for (let from = 0; columns !== undefined && from < columns.length; from += count)
+      yield columns.slice(from, from + count);
   }
 
   /** Tells whether a key may have rows here, by the halves of its `hashBytes` hash, with or without a sign; range deletes are not asked. */
@@ -248,7 +267,7 @@ export class Sst {
    *   source throws.
    */
   scan(options: SstScanOptions = {}): AsyncGenerator<Row, void, undefined> {
-    return scanRows(this, options);
+    return scanRows(this, this.#indexOfRangeDeletes(), options);
   }
 
   /**
@@ -381,15 +400,21 @@ export class Sst {
     return [first, end === undefined ? index.blocks : index.find(end, Number.POSITIVE_INFINITY) + 1];
   }
 
+  #indexOfRangeDeletes(): RangeDeleteIndex | undefined {
+    if (this.rangeDeletes.length > 0) this.#rangeDeleteIndex ??= RangeDeleteIndex.of(this.rangeDeletes);
+    return this.#rangeDeleteIndex;
+  }
+
   #visible(position: RowPosition, key: Uint8Array, asOf: number): Row | undefined {
-    const shown = showsKey(position, key) && isVisible(position, this.rangeDeletes, asOf);
+    const shown = showsKey(position, key) && isVisible(position, this.#indexOfRangeDeletes(), asOf);
     return shown ? rowOf(position, copyBytes(key)) : undefined;
   }
 }
 
 function weightOf(tail: Tail): number {
   let weight = OPEN_FILE_BYTES + tail.index.weight + tail.filter.weight;
-  for (const { start, end } of tail.rangeDeletes) weight += start.length + end.length + 200;
+  if (tail.rangeDeletes !== undefined)
+    weight += tail.rangeDeletes.boundBytes + 200 * tail.rangeDeletes.length;
   for (const { bytes } of tail.properties.collectors) weight += bytes.length + 100;
   return weight;
 }

@@ -16,11 +16,10 @@ import {
   tailBytesOf,
 } from '../file/footer.ts';
 import { decodeProperties, type Properties } from '../file/properties.ts';
-import { decodeRangeDeletes } from '../file/range-deletes.ts';
+import { RangeDeleteColumns } from '../file/range-deletes.ts';
 import { type BlockOrigin, decodeStoredBlock } from '../file/stored-block.ts';
 import type { Filter } from '../filter/filter.ts';
 import { decodeFilter, noFilter } from '../filter/registry.ts';
-import type { RangeDelete } from '../row.ts';
 import { corruptFile, type Section } from '../section.ts';
 import type { SstSource } from './source.ts';
 
@@ -31,7 +30,7 @@ export interface Tail {
   readonly origin: BlockOrigin;
   readonly index: BlockIndex;
   readonly filter: Filter;
-  readonly rangeDeletes: readonly RangeDelete[];
+  readonly rangeDeletes: RangeDeleteColumns | undefined;
   readonly properties: Properties;
   /** The timestamp of all rows of a file that stores none. */
   readonly timestamp: number | undefined;
@@ -101,7 +100,7 @@ export function decodeTail(
   if (ignoreFilter) pass('filter');
   else if (footer.filter.stored > 0) filter = decodeFilter(take('filter'));
   const rangeDeletes =
-    footer.rangeDeletes.stored === 0 ? [] : decodeRangeDeletes(take('rangeDeletes'), uniform);
+    footer.rangeDeletes.stored === 0 ? undefined : new RangeDeleteColumns(take('rangeDeletes'), uniform);
   const properties = decodeProperties(take('properties'));
   const columns = index.partitionOf(0).statistics.length;
   if (index.blocks === 0 && footer.filter.stored > 0) {

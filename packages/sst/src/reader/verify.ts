@@ -123,7 +123,7 @@ function addBlock(facts: Mutable<RowFacts>, block: Block, times: Times): void {
 /** Checks what the properties state against what was counted. */
 function checkProperties(tail: Tail, facts: RowFacts): void {
   const { properties, rangeDeletes, timestamp, footer, origin } = tail;
-  const counted: FileFacts = fileFacts(facts, rangeDeletes);
+  const counted: FileFacts = fileFacts(facts, rangeDeletes?.slice() ?? []);
   // A file that stores no timestamps states zeros.
   const absent = timestamp === undefined ? {} : { minTimestamp: 0, maxTimestamp: 0 };
   for (const [fact, value] of Object.entries({ ...counted, ...absent })) {

@@ -3,21 +3,23 @@
  * ended, is a delete, or lies under a range delete of that time.
  */
 import { compareSlices, pooledCopy } from '@clortho/base';
-import { DELETE, NEVER, type RangeDelete, type Row, type RowPosition } from '../row.ts';
+import { DELETE, NEVER, type Row, type RowPosition } from '../row.ts';
+import type { RangeDeleteIndex } from './range-delete-index.ts';
 
 /** The time of latest reads. */
 export const LATEST: number = Number.MAX_SAFE_INTEGER;
 
 /** Tells whether the version at a position, the newest of its key by `asOf`, is visible then. */
-export function isVisible(position: RowPosition, ranges: readonly RangeDelete[], asOf: number): boolean {
+export function isVisible(
+  position: RowPosition,
+  ranges: RangeDeleteIndex | undefined,
+  asOf: number,
+): boolean {
   const { keyBytes, keyStart, keyEnd, timestamp, endTimestamp, kind } = position;
   if (kind === DELETE || (endTimestamp <= asOf && endTimestamp !== NEVER)) return false;
-  for (const { start, end, timestamp: deleted } of ranges) {
-    if (deleted <= timestamp || deleted > asOf) continue;
-    if (compareSlices(start, 0, start.length, keyBytes, keyStart, keyEnd) > 0) return true;
-    if (compareSlices(keyBytes, keyStart, keyEnd, end, 0, end.length) < 0) return false;
-  }
-  return true;
+  return (
+    ranges === undefined || ranges.newestAt(ranges.locate(keyBytes, keyStart, keyEnd), asOf) <= timestamp
+  );
 }
 
 /** Tells whether a position shows a version of `key`. */

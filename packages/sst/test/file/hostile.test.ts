@@ -7,7 +7,7 @@ import { decodeIndexPartition, encodeIndexPartition } from '../../src/block-inde
 import { decodePartitionTable, encodePartitionTable } from '../../src/block-index/partition-table.ts';
 import { isPlainMsgpack } from '../../src/file/plain-msgpack.ts';
 import { decodeProperties, encodeProperties } from '../../src/file/properties.ts';
-import { decodeRangeDeletes, encodeRangeDeletes } from '../../src/file/range-deletes.ts';
+import { encodeRangeDeletes, RangeDeleteColumns } from '../../src/file/range-deletes.ts';
 import { KeyHashes } from '../../src/filter/key-hashes.ts';
 import { decodeFilter, filterFamily } from '../../src/filter/registry.ts';
 import { NEVER, PUT } from '../../src/row.ts';
@@ -108,7 +108,7 @@ const decoders: [name: string, bytes: Uint8Array, decode: (section: Section) => 
       decodeIndexPartition(section, { firstBlock: 0, dataStart: 0, dataEnd: indexDataBytes }, undefined),
   ],
   ['partition table', table, (section) => decodePartitionTable(section, 40_000, 44_000, undefined)],
-  ['range deletes', ranges, (section) => decodeRangeDeletes(section, undefined)],
+  ['range deletes', ranges, (section) => new RangeDeleteColumns(section, undefined).slice()],
   ['properties', properties, decodeProperties],
   ['filter', filterBytes('split-block-bloom'), (section) => decodeFilter(section).mayContain(1, 2)],
   ['fuse filter', filterBytes('binary-fuse'), (section) => decodeFilter(section).mayContain(1, 2)],
@@ -196,8 +196,8 @@ describe('what hostile bytes claim', () => {
       sink.copy(ends, 0, ends.length);
       return sectionOf(sink.view());
     };
-    expect(decodeRangeDeletes(claim(1000), undefined)).toHaveLength(1000);
-    expect(() => decodeRangeDeletes(claim(2 ** 20 + 1), undefined)).toThrow(/count out of bounds/);
+    expect(new RangeDeleteColumns(claim(1000), undefined).slice()).toHaveLength(1000);
+    expect(() => new RangeDeleteColumns(claim(2 ** 20 + 1), undefined)).toThrow(/count out of bounds/);
   });
 
   it('of properties is bounded in values, however few bytes each takes', () => {

@@ -3,7 +3,7 @@ import type { Mutant } from './mutant.ts';
 
 const DELTA = 'src/merge/reduce-delta.js';
 const BASE = 'src/merge/reduce-base.js';
-const INDEX = 'src/versions/range-delete-index.js';
+const MERGE = 'src/merge/execute-merge.js';
 const BLOCKS = 'src/merge/plain-steps.js';
 const READABLE = 'src/strategy/readable.js';
 
@@ -129,8 +129,12 @@ export const VERSION_MUTANTS: readonly Mutant[] = [
     name: 'a range delete covers its own timestamp',
     rule: ROWS,
     edits: [
-      { file: INDEX, find: 'add(left++, timestamp)', replace: 'add(left++, timestamp + 0.5)' },
-      { file: INDEX, find: 'add(--right, timestamp)', replace: 'add(--right, timestamp + 0.5)' },
+      {
+        file: MERGE,
+        find: 'RangeDeleteIndex.of(rangeDeletes)',
+        replace:
+          'RangeDeleteIndex.of(rangeDeletes.map((one) => ({ ...one, timestamp: one.timestamp + 0.5 })))',
+      },
     ],
   },
   {
@@ -138,7 +142,7 @@ export const VERSION_MUTANTS: readonly Mutant[] = [
     rule: ROWS,
     edits: [
       {
-        file: 'src/merge/execute-merge.js',
+        file: MERGE,
         find: 'rangeDeletes: RangeDeleteIndex.of(rangeDeletes),',
         replace: "rangeDeletes: plan.output === 'base' ? undefined : RangeDeleteIndex.of(rangeDeletes),",
       },

@@ -1,8 +1,7 @@
 import { compareBytes, encodeUtf8 } from '@clortho/base';
-import { NEVER, type RangeDelete } from '@clortho/sst';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clipRangeDeletes, NO_FRAGMENT, NO_RANGE_DELETE, RangeDeleteIndex } from '../../src/index.ts';
+import { NEVER, NO_FRAGMENT, NO_RANGE_DELETE, type RangeDelete, RangeDeleteIndex } from '../../src/index.ts';
 
 const bytes = fc.uint8Array({ maxLength: 2, max: 3 });
 const rangeDelete = fc
@@ -117,20 +116,5 @@ describe('RangeDeleteIndex', () => {
     expect(
       RangeDeleteIndex.of([{ start: encodeUtf8('b'), end: encodeUtf8('b'), timestamp: 1 }]),
     ).toBeUndefined();
-  });
-});
-
-describe('clipRangeDeletes', () => {
-  it('keeps what lies in the range, half-open', () => {
-    const [a, b, c, d] = ['a', 'b', 'c', 'd'].map((text) => encodeUtf8(text)) as [
-      Uint8Array,
-      Uint8Array,
-      Uint8Array,
-      Uint8Array,
-    ];
-    const whole = { start: a, end: d, timestamp: 1 };
-    expect(clipRangeDeletes([whole], { lower: b, upper: c })).toEqual([{ start: b, end: c, timestamp: 1 }]);
-    expect(clipRangeDeletes([whole], { lower: d, upper: undefined })).toEqual([]);
-    expect(clipRangeDeletes([{ ...whole, start: c }], { lower: a, upper: c })).toEqual([]);
   });
 });

@@ -18,7 +18,8 @@
  * - The timestamps of a node ascend.
  */
 import { allSteps, compareBytes, compareSlices, eachInSteps, equalBytes, type Steps } from '@clortho/base';
-import { NEVER, type RangeDelete, sortKeysInSteps } from '@clortho/sst';
+import { NEVER, type RangeDelete } from '../row.ts';
+import { sortKeysInSteps } from '../sort/sort-keys.ts';
 
 /** The fragment of a key that no range delete covers. */
 export const NO_FRAGMENT = -1;
