@@ -278,7 +278,7 @@ function diskCache({
       const keys = keysOf(object, 0, object.bytes);
       loader.forget(object.name);
       writer.forget(object.name);
-      for (const key of keys) await store.drop(key);
+      await store.drop(keys);
     },
     settled: () => writer.settled(),
     stats: () => ({

@@ -66,8 +66,8 @@ export interface PageStore {
     missed: Missed | undefined,
     isWanted: () => boolean,
   ): Promise<boolean>;
-  /** Removes a page. */
-  drop(key: PageKey): Promise<void>;
+  /** Removes pages, one after the other. */
+  drop(keys: readonly PageKey[]): Promise<void>;
 }
 
 /** What {@link pageStore} needs beside the file. */
@@ -248,12 +248,15 @@ export function pageStore(
       await disown(set, key, taken.way);
       return false;
     },
-    async drop(key) {
-      // A page must not come back because the tags could not be read at the time: those known of before have to do.
-      const set = (await refresh(setOf(key))) ?? known.get(setOf(key));
-      if (set === undefined) return;
-      for (let way = set.tags.indexOf(key.tag); way >= 0; way = set.tags.indexOf(key.tag, way + 1)) {
-        await disown(set, key, way);
+    async drop(keys) {
+      for (const key of keys) {
+        // A page must not come back because the tags could not be read at the time: those known of before have to do.
+        if (access.canRead()) await refresh(setOf(key));
+        const set = known.get(setOf(key));
+        if (set === undefined) continue;
+        for (let way = set.tags.indexOf(key.tag); way >= 0; way = set.tags.indexOf(key.tag, way + 1)) {
+          await disown(set, key, way);
+        }
       }
     },
   };
