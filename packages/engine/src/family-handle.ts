@@ -12,6 +12,7 @@ import type {
   WriteOptions,
   WriteResult,
 } from './api.ts';
+import { copyOptions, type OptionsKind } from './input/known-options.ts';
 import type { NOT_RESIDENT } from './read/run-lookup.ts';
 import type { Scan } from './read/scan.ts';
 import type { Store } from './store.ts';
@@ -32,12 +33,12 @@ export class FamilyHandle {
 
   /** See {@link Store.put}. */
   put(key: Bytes, value: Bytes, options: WithoutFamily<PutOptions> = {}): Promise<WriteResult> {
-    return this.#store.put(key, value, { ...options, family: this.name });
+    return this.#store.put(key, value, this.#withFamily(options, 'put'));
   }
 
   /** See {@link Store.del}. */
   del(key: Bytes, options: WriteOptions = {}): Promise<WriteResult> {
-    return this.#store.del(key, { ...options, family: this.name });
+    return this.#store.del(key, this.#withFamily(options, 'del'));
   }
 
   /** Merges an operand into the value of a key. */
@@ -47,7 +48,7 @@ export class FamilyHandle {
 
   /** See {@link Store.get}. */
   get(key: Bytes, options: WithoutFamily<ReadOptions> = {}): Promise<OwnBytes | undefined> {
-    return this.#store.get(key, { ...options, family: this.name });
+    return this.#store.get(key, this.#withFamily(options, 'read'));
   }
 
   /** See {@link Store.getMany}. */
@@ -55,7 +56,7 @@ export class FamilyHandle {
     keys: readonly Bytes[],
     options: WithoutFamily<ReadOptions> = {},
   ): Promise<(OwnBytes | undefined)[]> {
-    return this.#store.getMany(keys, { ...options, family: this.name });
+    return this.#store.getMany(keys, this.#withFamily(options, 'read'));
   }
 
   /** See {@link Store.peek}. */
@@ -65,16 +66,22 @@ export class FamilyHandle {
 
   /** See {@link Store.scan}. */
   scan(options: WithoutFamily<ScanOptions> = {}): Scan {
-    return this.#store.scan({ ...options, family: this.name });
+    return this.#store.scan(this.#withFamily(options, 'scan'));
   }
 
   /** See {@link Store.warm}. */
   warm(options: WithoutFamily<WarmOptions> = {}): Promise<WarmResult> {
-    return this.#store.warm({ ...options, family: this.name });
+    return this.#store.warm(this.#withFamily(options, 'warm'));
   }
 
   /** See {@link Store.history}. */
   history(key: Bytes, options: WithoutFamily<HistoryOptions> = {}): AsyncGenerator<HistoryEntry> {
-    return this.#store.history(key, { ...options, family: this.name });
+    return this.#store.history(key, this.#withFamily(options, 'history'));
+  }
+
+  #withFamily<T extends object>(options: T, kind: OptionsKind): T & { readonly family: string } {
+    const copy = copyOptions(options, kind) as T & { family: string };
+    copy.family = this.name;
+    return copy;
   }
 }

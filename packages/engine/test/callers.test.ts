@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import { MessageChannel } from 'node:worker_threads';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type OpenOptions, open } from '../src/index.ts';
+import { type OpenOptions, open, type Prune, type Scan, type ScanRow, type Store } from '../src/index.ts';
 import { codeOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends, objectKeys } from './support/backends.ts';
 
@@ -145,4 +145,139 @@ it('a process ends although its store was not closed', async () => {
   const run = promisify(execFile);
   const { stdout } = await run(process.execPath, ['--input-type=module', '-e', program], { timeout: 20_000 });
   expect(stdout).toBe('v\n');
+});
+
+describe('options that are inherited, as from the getters of a class', () => {
+  const inherited = <T extends object>(options: T): T => {
+    const getters = Object.entries(options).map(([name, value]) => [name, { get: () => value }]);
+    return Object.create(Object.defineProperties({}, Object.fromEntries(getters)));
+  };
+
+  it('count for a family as they do for the store', async () => {
+    const store = await open('memory:', { ...quiet, families: { other: {} } });
+    const other = store.family('other');
+    const { timestamp: asOf } = await other.put('a', 'old');
+    await other.put('a', 'new');
+    await other.put('b', 'new');
+    expect(await codeOf(() => other.put('a', 'lost', inherited({ ifAbsent: true })))).toBe(
+      'CLORTHO_CONFLICT',
+    );
+    expect(text(await other.get('a', inherited({ asOf })))).toBe('old');
+    expect((await other.getMany(['a', 'b'], inherited({ asOf }))).map(text)).toEqual(['old', undefined]);
+    expect(text((await other.scan(inherited({ prefix: 'b' })).next()).value?.key)).toBe('b');
+    expect(text((await other.history('a', inherited({ to: asOf + 1 })).next()).value?.value)).toBe('old');
+    expect((await store.history('a', inherited({ family: 'other' })).next()).done).toBe(false);
+    const aborted = inherited({ signal: AbortSignal.abort() });
+    for (const call of [
+      () => other.del('a', aborted),
+      () => other.warm(aborted),
+      () => store.transact(() => 1, aborted),
+    ])
+      expect(await codeOf(call)).toBe('CLORTHO_ABORTED');
+    await store.close();
+  });
+
+  it('count when a store or a family is made, and are checked', async () => {
+    const backends = newBackends();
+    const families = {
+      visits: inherited({ merge: 'append', retention: inherited({ versions: 3 }) } as const),
+      events: inherited({ kind: 'log', log: inherited({ retainMs: 5000 }) } as const),
+    };
+    const store = await open('memory:', inherited({ ...backends, ...quiet, families }));
+    const reader = await open('memory:', inherited({ ...backends, readOnly: true }));
+    expect(await codeOf(() => reader.put('k', 'v'))).not.toBe('none');
+    await store.family('visits').merge('k', 'v');
+    for (const [name, options] of [
+      ['visits', { merge: 'append', retention: { versions: 3 } }],
+      ['events', { kind: 'log', log: { retainMs: 5000 } }],
+    ] as const)
+      expect(await codeOf(() => store.createFamily(name, options))).toBe('none');
+    for (const options of [inherited({ cacheBytes: -1 }), { tuning: inherited({ jobs: -1 }) }])
+      expect(await codeOf(() => open('memory:', options))).toBe('CLORTHO_INVALID');
+    await Promise.all([store.close(), reader.close()]);
+  });
+});
+
+it.each([null, new AbortController()])('%s is no signal, although memory could answer', async (given) => {
+  const store = await open('memory:', quiet);
+  await store.put('k', 'v');
+  const options = { signal: given as never };
+  expect(await codeOf(() => store.get('k', options))).toBe('CLORTHO_INVALID');
+  expect(await codeOf(() => store.getMany(['k'], options))).toBe('CLORTHO_INVALID');
+  await store.close();
+});
+
+describe('the predicate of a scan', () => {
+  const ROWS = 3000;
+  const filled = async (): Promise<Store> => {
+    const statistics = [{ type: 'minMax', name: 'n', column: { offset: 0, type: 'uint8' } }] as const;
+    const store = await open('memory:', { ...quiet, families: { default: { statistics } } });
+    await store.write(
+      Array.from({ length: ROWS }, (_, at) => ({
+        type: 'put',
+        key: String(at),
+        value: Uint8Array.of(at % 100),
+      })),
+    );
+    onTestFinished(() => store.close());
+    return store;
+  };
+  const countOf = async (scan: AsyncIterable<unknown>): Promise<number> => {
+    let count = 0;
+    for await (const _ of scan) count += 1;
+    return count;
+  };
+
+  class AtLeast implements Prune {
+    ended = 0;
+    readonly #least = 50;
+    mayMatch({ n }: Parameters<Prune['mayMatch']>[0]): boolean {
+      return (n as { max: number }).max >= this.#least;
+    }
+    where({ value }: ScanRow): boolean {
+      return (value[0] as number) >= this.#least;
+    }
+    onEnd(): void {
+      this.ended += 1;
+    }
+  }
+
+  it('may have a state of its own', async () => {
+    const prune = new AtLeast();
+    expect(await countOf((await filled()).scan({ prune }))).toBe(ROWS / 2);
+    expect(prune.ended).toBe(1);
+  });
+
+  it('has the functions that it had at the call, and must have them', async () => {
+    const store = await filled();
+    const prune = { mayMatch: () => true, where: () => true };
+    const scan = store.scan({ prune });
+    prune.where = () => false;
+    expect(await countOf(scan)).toBe(ROWS);
+    for (const wrong of [{ where: undefined }, { mayMatch: undefined }, { onEnd: 1 }])
+      expect(await codeOf(async () => store.scan({ prune: { ...prune, ...wrong } as never }))).toBe(
+        'CLORTHO_INVALID',
+      );
+  });
+
+  it.each([1, 3, 10, 2000])(
+    'may end the scan, or take a row of it, when it is asked for the %ith time',
+    async (time) => {
+      const store = await filled();
+      const calling = async (call: (scan: Scan) => Promise<IteratorResult<ScanRow>>): Promise<number> => {
+        // A read that has to wait for its turn is in a queue anyway.
+        await new Promise((resolve) => setTimeout(resolve, 2));
+        let asked = 0;
+        let answer: ReturnType<typeof call> | undefined;
+        const where = (): boolean => {
+          if (++asked === time) answer = call(scan);
+          return true;
+        };
+        const scan = store.scan({ prune: { mayMatch: () => true, where } });
+        return (await countOf(scan)) + ((await answer)?.done === false ? 1 : 0);
+      };
+      expect(await calling((scan) => scan.next())).toBe(ROWS);
+      expect(await calling((scan) => scan.return())).toBeLessThanOrEqual(time);
+    },
+  );
 });

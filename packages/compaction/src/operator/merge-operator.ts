@@ -31,8 +31,8 @@ export interface MergeOperator {
 }
 
 /**
- * Applies an operator and returns bytes that share no memory with the arguments, so that whoever receives the
- * value may change it without changing a cached block.
+ * Applies an operator and returns a plain array with memory of its own, so that whoever receives the value may change it, or give it away,
+ * without changing a cached block or the pool of small `Buffer`s.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if there is no operator, or it returns no bytes; what the operator throws.
  */
@@ -52,7 +52,16 @@ export function mergeValues(
     const facts = `operator=${operator.name} returned=${merged === null ? 'null' : typeof merged}`;
     throw new ClorthoError('CLORTHO_INVALID', `a merge operator returns bytes: ${facts}`);
   }
-  const mayBeShared =
-    merged.length <= SMALL_BYTES_MAX || merged.buffer === older.buffer || merged.buffer === newer.buffer;
-  return mayBeShared ? copyBytes(merged) : merged;
+  const isOwn =
+    merged.length > SMALL_BYTES_MAX &&
+    isAllOfItsMemory(merged) &&
+    merged.buffer !== older.buffer &&
+    merged.buffer !== newer.buffer;
+  if (!isOwn) return copyBytes(merged);
+  // `slice` of a `Buffer` makes no copy.
+  return merged.constructor === Uint8Array ? merged : new Uint8Array(merged.buffer);
+}
+
+function isAllOfItsMemory({ buffer, length }: Uint8Array): boolean {
+  return buffer instanceof ArrayBuffer && buffer.byteLength === length;
 }

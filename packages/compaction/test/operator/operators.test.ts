@@ -69,6 +69,26 @@ describe('mergeValues', () => {
     older.fill(0);
     expect(merged).toEqual(new Uint8Array(length - 1).fill(2));
   });
+
+  it.each([
+    ['a Buffer of the pool', Buffer.from('a'.repeat(100))],
+    ['a Buffer by itself', Buffer.alloc(100_000, 'a')],
+    ['a part of something', new Uint8Array(200).fill(1).subarray(0, 100)],
+    ['shared memory', new Uint8Array(new SharedArrayBuffer(100)).fill(1)],
+  ])('returns a plain array with memory of its own for %s', (_, result) => {
+    const merged = mergeValues(returning(result), Uint8Array.of(1), Uint8Array.of(2));
+    expect(Object.getPrototypeOf(merged)).toBe(Uint8Array.prototype);
+    expect(merged.buffer).toBeInstanceOf(ArrayBuffer);
+    expect(merged.buffer.byteLength).toBe(result.length);
+    expect(Buffer.compare(merged, result)).toBe(0);
+  });
+
+  it('copies neither what is new and whole, nor hands on an argument that is', () => {
+    const whole = new Uint8Array(100);
+    expect(mergeValues(returning(whole), Uint8Array.of(1), Uint8Array.of(2))).toBe(whole);
+    expect(mergeValues(returning(whole), whole, Uint8Array.of(2)).buffer).not.toBe(whole.buffer);
+    expect(mergeValues(returning(whole), Uint8Array.of(2), whole).buffer).not.toBe(whole.buffer);
+  });
 });
 
 describe('references', () => {

@@ -48,7 +48,7 @@ const write = { timestamp: true, signal: true } as const;
 type FieldsOf<T> = { readonly [Name in T extends unknown ? keyof T : never]: true };
 
 /** The calls that have options, and the options that have some of their own. */
-type Kind =
+export type OptionsKind =
   | 'operation'
   | 'read'
   | 'peek'
@@ -74,7 +74,7 @@ type Kind =
   | 'retention'
   | 'log';
 
-const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
+const KNOWN: Readonly<Record<OptionsKind, ReadonlySet<string>>> = {
   operation: namesOf<FieldsOf<Operation>>({
     type: true,
     key: true,
@@ -174,7 +174,7 @@ const KNOWN: Readonly<Record<Kind, ReadonlySet<string>>> = {
 };
 
 /** What a store is opened with, or a row written from, is often put together from more than that, and a predicate may have a state of its own. */
-const OPEN_ENDED: ReadonlySet<Kind> = new Set<Kind>(['open', 'operation', 'prune']);
+const OPEN_ENDED: ReadonlySet<OptionsKind> = new Set<OptionsKind>(['open', 'operation', 'prune']);
 
 /**
  * Throws if options are no object, have a `signal` that is none, or have a name that is not known; for some, only if it is one that is known
@@ -182,14 +182,23 @@ const OPEN_ENDED: ReadonlySet<Kind> = new Set<Kind>(['open', 'operation', 'prune
  *
  * @throws {ClorthoError} `CLORTHO_INVALID`.
  */
-export function checkNames(options: object, kind: Kind): void {
+export function checkNames(options: object, kind: OptionsKind): void {
   if (typeof options !== 'object' || options === null)
     throw new ClorthoError('CLORTHO_INVALID', `the ${kind} options are an object: found=${String(options)}`);
   for (const name in options) if (!KNOWN[kind].has(name)) refuse(name, kind);
   const { signal } = options as CallOptions;
-  // Found out later, the call would fail and what it has begun would happen all the same.
-  if (signal !== undefined && KNOWN[kind].has('signal') && typeof signal?.addEventListener !== 'function')
-    throw new ClorthoError('CLORTHO_INVALID', `a signal is an AbortSignal: signal=${String(signal)}`);
+  if (signal !== undefined && KNOWN[kind].has('signal')) checkSignal(signal);
+}
+
+/** Returns `{ ...options }`, and with them those that they inherit, as from the getters of a class. */
+export function copyOptions<T extends object>(options: T, kind: OptionsKind): T {
+  const copy = { ...options };
+  if (options === null || Object.getPrototypeOf(options) === Object.prototype) return copy;
+  for (const name of KNOWN[kind] as ReadonlySet<keyof T>) {
+    const value = options[name];
+    if (value !== undefined) copy[name] = value;
+  }
+  return copy;
 }
 
 /**
@@ -201,6 +210,7 @@ export function checkReadNames(options: ReadOptions): void {
   let isUsual = typeof options === 'object' && options !== null;
   for (const name in options) isUsual &&= name === 'asOf' || name === 'family' || name === 'signal';
   if (!isUsual) checkNames(options, 'read');
+  else if (options.signal !== undefined) checkSignal(options.signal);
 }
 
 /**
@@ -215,7 +225,13 @@ export function checkScanNames(options: ScanOptions): void {
   if (!isUsual) checkNames(options, 'scan');
 }
 
-function refuse(name: string, kind: Kind): void {
+/** Found out later, the call would fail and what it has begun would happen all the same. */
+function checkSignal(signal: AbortSignal | null): void {
+  if (typeof signal?.addEventListener !== 'function')
+    throw new ClorthoError('CLORTHO_INVALID', `a signal is an AbortSignal: signal=${String(signal)}`);
+}
+
+function refuse(name: string, kind: OptionsKind): void {
   const known = [...KNOWN[kind]];
   const meant = known.find((each) => each.toLowerCase() === name.toLowerCase());
   if (meant === undefined && OPEN_ENDED.has(kind)) return;

@@ -1,8 +1,8 @@
 /** Key ranges as users of a store write them. */
 import { ClorthoError, intervalOf, type KeyInterval } from '@clortho/base';
-import type { Bytes, ChunkOptions, HistoryOptions, KeyRange, ScanOptions } from '../api.ts';
+import type { Bytes, ChunkOptions, HistoryOptions, KeyRange, Prune, ScanOptions } from '../api.ts';
 import { keyBytes, owned } from './bytes.ts';
-import { checkNames, checkScanNames } from './known-options.ts';
+import { checkNames, checkScanNames, copyOptions } from './known-options.ts';
 import { ownedTime } from './time.ts';
 
 /**
@@ -71,7 +71,7 @@ class OwnedScan implements ScanOptions {
     this.prefix = owned(options.prefix);
     this.reverse = options.reverse;
     this.limit = options.limit;
-    this.prune = options.prune;
+    this.prune = options.prune === undefined ? undefined : ownedPrune(options.prune);
     this.family = options.family;
     this.asOf = ownedTime(options.asOf);
     this.atLeast = ownedToken(options.atLeast);
@@ -82,7 +82,6 @@ class OwnedScan implements ScanOptions {
 /** Returns the options of a scan for a call that looks at them only later. */
 export function ownedScan(options: ScanOptions): ScanOptions {
   checkScanNames(options);
-  if (options.prune !== undefined) checkNames(options.prune, 'prune');
   return new OwnedScan(options);
 }
 
@@ -90,7 +89,7 @@ export function ownedScan(options: ScanOptions): ScanOptions {
 export function ownedHistory(options: HistoryOptions): HistoryOptions {
   checkNames(options, 'history');
   return {
-    ...options,
+    ...copyOptions(options, 'history'),
     from: ownedTime(options.from),
     to: ownedTime(options.to),
     atLeast: ownedToken(options.atLeast),
@@ -100,6 +99,21 @@ export function ownedHistory(options: HistoryOptions): HistoryOptions {
 /** Returns how new a view has to be, for a call that looks at that only later. */
 export function ownedToken(token: ScanOptions['atLeast']): ScanOptions['atLeast'] {
   return typeof token === 'object' && token !== null ? { ...token } : token;
+}
+
+/** Returns the functions that a predicate has now, as its methods: it may have a state of its own. */
+function ownedPrune(prune: Prune): Prune {
+  checkNames(prune, 'prune');
+  const bound = <Name extends keyof Prune>(name: Name): Prune[Name] => {
+    const method: unknown = prune[name];
+    if (typeof method === 'function') return method.bind(prune);
+    throw new ClorthoError('CLORTHO_INVALID', `expected a function: prune.${name}=${String(method)}`);
+  };
+  return {
+    mayMatch: bound('mayMatch'),
+    where: bound('where'),
+    onEnd: prune.onEnd === undefined ? undefined : bound('onEnd'),
+  };
 }
 
 function checkFlag(flag: boolean | undefined, name: string): void {

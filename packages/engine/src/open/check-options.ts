@@ -1,7 +1,7 @@
 /** Options that make no sense are refused before anything is opened: some would keep a thread busy for ever. */
 import { ClorthoError } from '@clortho/base';
 import { VALUE_BYTES_MAX } from '@clortho/sst';
-import { checkNames } from '../input/known-options.ts';
+import { checkNames, copyOptions } from '../input/known-options.ts';
 import type { AwsOptions, FamilyOptions, OpenOptions, Tuning } from '../options.ts';
 
 /** Of these there must be some; of all others none may mean something. */
@@ -21,8 +21,9 @@ const CHOICES: { readonly [Name in 'create' | 'compaction' | 'readOnly']: readon
 };
 
 /** Throws `CLORTHO_INVALID` if an option is not known, or a size, a count, a time or a choice is none. */
-export function checkOptions({ tuning, ...options }: OpenOptions): void {
+export function checkOptions(options: OpenOptions): void {
   checkNames(options, 'open');
+  const { tuning } = options;
   if (tuning !== undefined) checkNames(tuning, 'tuning');
   for (const name of ['aws', 'diskCache'] as const) {
     const own = options[name];
@@ -37,7 +38,7 @@ export function checkOptions({ tuning, ...options }: OpenOptions): void {
     const facts = `${name}=${String(value)} choices=${choices.join(', ')}`;
     throw new ClorthoError('CLORTHO_INVALID', `the option has no such choice: ${facts}`);
   }
-  for (const [name, value] of Object.entries(tuning ?? {}))
+  for (const [name, value] of Object.entries(copyOptions(tuning ?? {}, 'tuning')))
     if (value !== undefined) check(`tuning.${name}`, value, ABOVE_ZERO.has(name));
   if (tuning?.blockBytes !== undefined) checkBlockBytes(tuning.blockBytes);
   for (const name of ['cacheBytes', 'tableBytes', 'queueBytes', 'refreshMs', 'closeMsMax'] as const) {

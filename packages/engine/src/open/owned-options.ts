@@ -1,6 +1,7 @@
 /** Options as they were when a call was made: what a store or family is created with is read later, and kept for good. So is the working directory. */
 import { resolve } from 'node:path';
 import { copyBytes, isBytes } from '@clortho/base';
+import { copyOptions } from '../input/known-options.ts';
 import type { FamilyOptions, OpenOptions } from '../options.ts';
 import type { StoreLocation } from './url.ts';
 
@@ -14,9 +15,12 @@ export function ownedOptions(options: OpenOptions): OpenOptions {
   const { shards, families, diskCache } = options;
   const owned = Object.entries(families ?? {}).map(([name, family]) => [name, ownedFamilyOptions(family)]);
   return {
-    ...options,
+    ...copyOptions(options, 'open'),
     shards: Array.isArray(shards) ? shards.map((key) => (isBytes(key) ? copyBytes(key) : key)) : shards,
-    diskCache: diskCache && { ...diskCache, directory: resolve(diskCache.directory) },
+    diskCache: diskCache && {
+      ...copyOptions(diskCache, 'diskCache'),
+      directory: resolve(diskCache.directory),
+    },
     families: families && Object.fromEntries(owned),
   };
 }
@@ -25,9 +29,9 @@ export function ownedOptions(options: OpenOptions): OpenOptions {
 export function ownedFamilyOptions(options: FamilyOptions): FamilyOptions {
   const { log, retention, statistics } = options;
   return {
-    ...options,
-    log: log && { ...log },
-    retention: retention && { ...retention },
+    ...copyOptions(options, 'family'),
+    log: log && copyOptions(log, 'log'),
+    retention: retention && copyOptions(retention, 'retention'),
     statistics: Array.isArray(statistics) ? [...statistics] : statistics,
   };
 }

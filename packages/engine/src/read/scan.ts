@@ -16,6 +16,9 @@ type Done = IteratorReturnResult<undefined>;
 type Next<T> = IteratorResult<T, undefined>;
 type Item = ScanRow | ScanChunk;
 
+/** Stands for the call that is being answered on this very stack. */
+const ANSWERING: Promise<unknown> = Promise.resolve();
+
 /** Looks on while a scan gathers its rows. */
 export interface ScanObserver {
   /** Called for every chunk that is gathered; returns what `gather` does. */
@@ -111,10 +114,26 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
 
   /** Runs `work` after the calls that were made before, as generators do; it fails by a promise only. */
   #queued<T>(work: (this: Scan) => T | Promise<T>): Promise<T> {
-    const result = this.#pending === undefined ? work.call(this) : this.#pending.then(work.bind(this));
+    if (this.#pending === ANSWERING) return this.#queuedAfterwards(work);
+    const result = this.#pending === undefined ? this.#runNow(work) : this.#pending.then(work.bind(this));
     if (!(result instanceof Promise)) return Promise.resolve(result);
     this.#waitFor(result);
     return result;
+  }
+
+  #runNow<T>(work: (this: Scan) => T): T {
+    this.#pending = ANSWERING;
+    try {
+      return work.call(this);
+    } finally {
+      this.#pending = undefined;
+    }
+  }
+
+  /** For a call from a function that the scan itself has called, as a predicate: what it would have to wait for is not known yet. */
+  async #queuedAfterwards<T>(work: (this: Scan) => T | Promise<T>): Promise<T> {
+    await ANSWERING;
+    return this.#queued(work);
   }
 
   #waitFor(call: Promise<unknown>): void {

@@ -23,6 +23,7 @@ import {
 import type { CallOptions, Operation, Timestamp, WriteResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { CommitRequest, Committer } from '../commit/committer.ts';
+import { copyOptions } from '../input/known-options.ts';
 import { ownedTime, timestampOf } from '../input/time.ts';
 import { Pace } from '../pace.ts';
 import { type Reader, type ReaderContext, readerAt, type ViewSource } from '../read/reader.ts';
@@ -67,7 +68,7 @@ export async function runTransaction<T>(
   work: (transaction: Transaction) => Promise<T> | T,
   given: TransactOptions,
 ): Promise<TransactResult<T>> {
-  const options = { ...given, timestamp: ownedTime(given.timestamp) };
+  const options = { ...copyOptions(given, 'transact'), timestamp: ownedTime(given.timestamp) };
   const { attempts = ATTEMPTS, signal } = options;
   if (!Number.isSafeInteger(attempts) || attempts < 1) {
     throw new ClorthoError('CLORTHO_INVALID', `a transaction has one attempt or more: attempts=${attempts}`);
