@@ -141,11 +141,14 @@ export type StoreEvent =
   | { readonly type: 'compactionFailing' | 'compactionRecovered'; readonly place: FailingPlace }
   /** The cache on disk cannot be read or written, or can again, or held what was not usable: see {@link DiskCacheEvent}. */
   | { readonly type: 'diskCache'; readonly kind: DiskCacheEvent['kind']; readonly cause?: unknown }
-  /** For five seconds, or `refreshMs` if that is more, no refresh has succeeded: reads may miss the commits of others. Without a `cause` none was answered. */
+  /**
+   * For five seconds, or `refreshMs` if that is more, no refresh has succeeded, or not the one that reads have waited for after the process was
+   * stopped: reads may miss the commits of others. Without a `cause` none was answered.
+   */
   | { readonly type: 'refreshFailing'; readonly cause: unknown }
   /** One has succeeded again. */
   | { readonly type: 'refreshRecovered' }
-  /** An object that the store references is gone, or came back shorter than it was. Reads that need it fail while that is so. */
+  /** A file of rows that the store references is gone, or came back shorter than it was. Reads that need it fail while that is so. */
   | { readonly type: 'objectLost'; readonly object: string; readonly cause: unknown };
 
 /** How to reach AWS, or a server that speaks its protocols. */

@@ -185,7 +185,11 @@ export class Store {
       queueBytes: options.queueBytes ?? 64 * MIB,
       pressure: this.#pressure,
     });
-    this.#refresher = new Refresher(this.#clock, keeper, options);
+    const turns = new Turns(this.#clock, () => this.#refresher.catchUpIfLate());
+    this.#refresher = new Refresher(
+      { clock: this.#clock, keeper, stop: this.#stop.signal, holdReads: (caughtUp) => turns.hold(caughtUp) },
+      options,
+    );
     this.#held = new HeldReader(manifest.registers, this.#clock);
     this.#times = new TimeCloser(manifest, keeper, options.readOnly === true, this.#stop.signal);
     this.#session = this.#newSession();
@@ -194,7 +198,7 @@ export class Store {
       known: this.#known,
       folds: new KnownFolds(cacheBytes * FOLD_FRACTION),
       gaps: new KnownGaps(cacheBytes * GAP_FRACTION, blockBytes),
-      turns: new Turns(this.#clock, () => this.#refresher.overdue()),
+      turns,
       clock: this.#clock,
       time: record.time,
       family: (name) => catalog.byName(name),
@@ -662,9 +666,8 @@ export class Store {
   #startBackground(): void {
     const { options } = this.#parts;
     if (options.readOnly !== true && options.compaction !== 'manual') this.#compactor.start();
-    const { signal } = this.#stop;
-    this.#refreshing = this.#refresher.run(signal).catch((error: unknown) => {
-      if (!signal.aborted) throw error;
+    this.#refreshing = this.#refresher.run().catch((error: unknown) => {
+      if (!this.#stop.signal.aborted) throw error;
     });
   }
 

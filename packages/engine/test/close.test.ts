@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Clock, systemClock } from '@clortho/base';
+import { type Clock, ClorthoError, systemClock } from '@clortho/base';
 import type { RegisterStore } from '@clortho/registers';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
@@ -328,4 +328,26 @@ describe('close', () => {
     expect(performance.now() - began).toBeLessThan(20_000); // Idle workers would end after 30 s.
     await rm(directory, { recursive: true });
   }, 40_000);
+});
+
+it('a read whose time is being closed hears that the store is closed, not that it may try again', async () => {
+  const backends = newBackends();
+  const gate = newGate();
+  let isCut = false;
+  const registers = hookedRegisters(backends.registers, async () => {
+    if (!isCut) return;
+    await gate.wait();
+    throw new ClorthoError('CLORTHO_OUTCOME_UNKNOWN', 'the connection was closed');
+  });
+  const clock = virtualClock();
+  const store = await open('memory:', { ...backends, registers, clock, compaction: 'manual' });
+  await store.put('k', 'v');
+  await clock.advance(10);
+  isCut = true;
+  const code = codeOf(() => store.get('k', { asOf: clock.now() }));
+  await gate.reached;
+  await store.close();
+  gate.open();
+  await clock.advanceUntil(code, 600_000);
+  expect(await code).toBe('CLORTHO_CLOSED');
 });

@@ -1,8 +1,9 @@
 /** A process that its host stopped, between two requests or as a laptop sleeps: what it knew is old when it goes on. */
 import { ClorthoError } from '@clortho/base';
-import { virtualClock } from '@clortho/testkit';
+import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { NOT_RESIDENT, type OpenOptions, open, type Store } from '../src/index.ts';
+import { NOT_RESIDENT, type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
+import { Turns } from '../src/read/turns.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { type Gate, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
@@ -10,7 +11,9 @@ const quiet: OpenOptions = { compaction: 'manual', tuning: { threads: 0 } };
 const HOUR_MICROS = 3_600_000_000;
 
 /** Opens a handle that has read `k`, and stops it for an hour in which another one writes. */
-async function afterAnHour(options: OpenOptions = {}): Promise<{ store: Store; other: Store }> {
+async function afterAnHour(
+  options: OpenOptions = {},
+): Promise<{ store: Store; other: Store; clock: VirtualClock }> {
   const backends = { ...newBackends(), ...options };
   const clock = virtualClock();
   const other = await open('memory:', { ...quiet, ...backends, clock: virtualClock() });
@@ -20,7 +23,7 @@ async function afterAnHour(options: OpenOptions = {}): Promise<{ store: Store; o
   await other.put('k', 'new');
   await clock.advance(0); // Another turn of the event loop.
   clock.shiftNow(HOUR_MICROS);
-  return { store, other };
+  return { store, other, clock };
 }
 
 describe('the first read after an hour', () => {
@@ -73,6 +76,89 @@ describe('the first read after an hour', () => {
       await clock.advance(0);
     }
     await Promise.all([store.close(), other.close()]);
+  });
+
+  it('does not take what a catch-up brings that one more stop has interrupted', async () => {
+    const backends = newBackends();
+    let gate: Gate | undefined;
+    const registers = hookedRegisters(backends.registers, (_, __, when) =>
+      when === 'after' ? gate?.wait() : undefined,
+    );
+    const { store, other, clock } = await afterAnHour({ ...backends, registers });
+    const answer = newGate();
+    gate = answer;
+    expect(store.peek('k')).toBe(NOT_RESIDENT);
+    await answer.reached;
+    gate = undefined;
+    await other.put('k', 'newer');
+    await clock.advance(0);
+    clock.shiftNow(HOUR_MICROS);
+    const later = store.get('k');
+    const next = newGate();
+    gate = next;
+    answer.open();
+    await next.reached;
+    await clock.advance(0);
+    expect(store.peek('k')).toBe(NOT_RESIDENT);
+    next.open();
+    expect(text(await later)).toBe('newer');
+    await Promise.all([store.close(), other.close()]);
+  });
+
+  it('waits for a catch-up that has begun in its own turn, and not for one that begins later', async () => {
+    const clock = virtualClock();
+    const turns = new Turns(clock, () => undefined);
+    expect(turns.wait(1)).toBeUndefined();
+    const refresh = newGate();
+    turns.hold(refresh.wait());
+    const waiting = turns.wait(1);
+    expect(waiting).toBeDefined();
+    const later = newGate().wait();
+    turns.hold(later);
+    refresh.open();
+    // Else a process that stalls again and again would answer nothing.
+    await waiting;
+    expect(turns.refreshed).toBe(later);
+  });
+
+  it('goes on after two seconds where the registers are silent, which is told', async () => {
+    const backends = newBackends();
+    let gate: Gate | undefined;
+    const registers = hookedRegisters(backends.registers, () => gate?.wait());
+    const events: StoreEvent['type'][] = [];
+    const onEvent = ({ type }: StoreEvent): void => void events.push(type);
+    const { store, other, clock } = await afterAnHour({ ...backends, registers, onEvent });
+    gate = newGate();
+    const read = store.get('k');
+    await clock.advance(1999);
+    expect(events).toEqual([]);
+    await clock.advance(1);
+    expect([text(await read), ...events]).toEqual(['old', 'refreshFailing']);
+    await clock.advance(1000);
+    expect(events).toEqual(['refreshFailing']);
+    gate.open();
+    await clock.advance(2000);
+    expect([text(await store.get('k')), ...events]).toEqual(['new', 'refreshFailing', 'refreshRecovered']);
+    await Promise.all([store.close(), other.close()]);
+  });
+
+  it('tells of no failure where another stop, or closing, has ended its wait', async () => {
+    const backends = newBackends();
+    let gate: Gate | undefined;
+    const registers = hookedRegisters(backends.registers, () => gate?.wait());
+    const events: StoreEvent[] = [];
+    const onEvent = (event: StoreEvent): void => void events.push(event);
+    const { store, other, clock } = await afterAnHour({ ...backends, registers, onEvent, refreshMs: 60_000 });
+    gate = newGate();
+    expect(store.peek('k')).toBe(NOT_RESIDENT);
+    await clock.advance(1500);
+    clock.shiftNow(HOUR_MICROS);
+    await clock.advance(1000);
+    await store.close();
+    await clock.advance(3000);
+    expect(events).toEqual([]);
+    gate.open();
+    await other.close();
   });
 
   it('fails once where registers throw what they should not, and the next is answered', async () => {

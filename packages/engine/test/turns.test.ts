@@ -179,8 +179,8 @@ describe('the event loop turns beside', () => {
 
   it('many calls that waited for a refresh which was overdue', async () => {
     const refresh = newGate();
-    const overdue = [refresh.wait()];
-    const turns = new Turns(hastyClock(), () => overdue.pop());
+    const turns = new Turns(hastyClock(), () => undefined);
+    turns.hold(refresh.wait());
     const calls = Promise.all(many.map(async () => turns.wait(1)));
     await systemClock.sleep(1);
     refresh.open();

@@ -128,7 +128,7 @@ export class TimeCloser {
   }
 
   async #closeAll(closings: readonly Closing[]): Promise<StoreView> {
-    if (this.#stop.aborted) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
+    this.#checkOpen();
     const keeper = this.#keeper;
     let { map } = keeper.view;
     let floors = floorsOf(keeper.view, closings);
@@ -148,10 +148,15 @@ export class TimeCloser {
     } catch (cause) {
       // Closed or not, no row has changed, and whoever has asked may ask again.
       if (!isClorthoError(cause, 'CLORTHO_OUTCOME_UNKNOWN')) throw cause;
+      this.#checkOpen();
       throw new ClorthoError('CLORTHO_UNAVAILABLE', `a time could not be closed: ${cause.message}`, {
         cause,
       });
     }
+  }
+
+  #checkOpen(): void {
+    if (this.#stop.aborted) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
   }
 }
 

@@ -39,7 +39,7 @@ export class Turns {
   /** As {@link Turns.goOn}, after work that may have taken long. */
   readonly look: Turn = () => this.goOn(KEYS_PER_LOOK);
   readonly #clock: Clock;
-  readonly #overdue: () => Promise<void> | undefined;
+  readonly #onTurn: () => void;
   /** Since the clock was read; from so many on, the next call looks. */
   #keys = KEYS_PER_LOOK;
   /** Resolves with the turn that lasts, once a call was made in it. */
@@ -56,19 +56,26 @@ export class Turns {
     () => this.#releaseSome(),
   );
 
-  /**
-   * Creates it for the event loop that a clock stands for. `overdue` is asked once in every turn with a read: it returns what has to be
-   * refreshed before, if anything has.
-   */
-  constructor(clock: Clock, overdue: () => Promise<void> | undefined) {
+  /** Creates it for the event loop that a clock stands for. `onTurn` is called before the first read of every turn, and may {@link Turns.hold} it. */
+  constructor(clock: Clock, onTurn: () => void) {
     this.#clock = clock;
-    this.#overdue = overdue;
+    this.#onTurn = onTurn;
   }
 
   /** What reads have to wait for before they look at anything, if there is something. */
   get refreshed(): Promise<void> | undefined {
     if (this.#turn === undefined) this.#begin();
     return this.#refreshed;
+  }
+
+  /** Has the reads from now on wait for a refresh, in place of any other; they fail if it does. */
+  hold(refreshed: Promise<void>): void {
+    this.#refreshed = refreshed;
+    this.#keys = KEYS_PER_LOOK;
+    const release = (): void => {
+      if (this.#refreshed === refreshed) this.#refreshed = undefined;
+    };
+    refreshed.then(release, release);
   }
 
   /** Counts a call for so many keys. Returns what it has to wait for before it is made, `undefined` as long as the turn lasts. */
@@ -139,9 +146,7 @@ export class Turns {
   #begin(): void {
     this.#began = this.#clock.monotonic();
     this.#turn = this.#end();
-    this.#refreshed ??= this.#overdue()?.finally(() => {
-      this.#refreshed = undefined;
-    });
+    this.#onTurn();
   }
 
   async #end(): Promise<void> {
