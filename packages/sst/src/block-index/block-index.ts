@@ -28,7 +28,7 @@ export type DecodePartition = (number: number) => IndexPartition;
 export class BlockIndex {
   /** How many data blocks the file has. */
   readonly blocks: number;
-  /** The memory that the index holds at most, in bytes. */
+  /** The memory that the index holds once all of it is decoded, in bytes; estimated where it has a table. */
   readonly weight: number;
   readonly #table: PartitionTable | undefined;
   readonly #decode: DecodePartition | undefined;
@@ -79,7 +79,7 @@ export class BlockIndex {
   ): BlockIndex {
     const blocks = table.blocks[table.partitions] as number;
     let weight = storedBytes + blocks * ENTRY_BYTES;
-    for (let number = 0; number < table.partitions; number += 1) weight += integerAt(table.rawBytes, number);
+    for (let number = 0; number < table.partitions; number += 1) weight += decodedBytes(table, number);
     const first = checkedPartition(table, 0, decode(0), name);
     return new BlockIndex(first, blocks, Math.trunc(weight), table, decode, name);
   }
@@ -179,6 +179,17 @@ export class BlockIndex {
     this.#partitions[number] = partition;
     return partition;
   }
+}
+
+/** Returns about what the columns of a partition take: keys are stored without the prefixes that they share, and decoded with them. */
+function decodedBytes({ partitions, rawBytes, blocks, firstKeys }: PartitionTable, number: number): number {
+  const lengthOf = (at: number): number => keyStartAt(firstKeys, at + 1) - keyStartAt(firstKeys, at);
+  // One long key says nothing of the others.
+  const keyBytes = Math.min(lengthOf(number), lengthOf((number + 1) % partitions));
+  return Math.max(
+    integerAt(rawBytes, number),
+    keyBytes * ((blocks[number + 1] as number) - (blocks[number] as number)),
+  );
 }
 
 /** Returns the partition if it is what the table says and ends before the next one begins. */

@@ -11,12 +11,13 @@ import {
   type ByteStrings,
   byteStringAt,
   byteStringStartAt,
+  byteStringsWeight,
   decodeByteStrings,
   encodeByteStrings,
 } from '../column/byte-strings.ts';
 import { encodeIntegers, type Integers, integerAt } from '../column/integers.ts';
 import { encodeKeyList } from '../column/key-list.ts';
-import { decodeKeys, type Keys, keyStartAt } from '../column/keys.ts';
+import { decodeKeys, type Keys, keyStartAt, keysWeight } from '../column/keys.ts';
 import { decodeTimestamps } from '../column/timestamps.ts';
 import { BOUND_BYTES_MAX, RANGE_DELETES_MAX } from '../limits.ts';
 import type { RangeDelete } from '../row.ts';
@@ -67,9 +68,11 @@ export class RangeDeleteColumns {
     }
   }
 
-  /** How long all bounds are together. */
-  get boundBytes(): number {
-    return keyStartAt(this.#starts, this.length) + this.#ends.bytes.length;
+  /** The memory that they hold, in bytes. */
+  get weight(): number {
+    return (
+      keysWeight(this.#starts) + byteStringsWeight(this.#ends) + (this.#timestamps.values?.byteLength ?? 0)
+    );
   }
 
   /** Returns those of `[from, to)` that there are; their bounds are views. */

@@ -99,7 +99,7 @@ export class Sst {
   readonly summary: SstSummary;
   /** File-level statistics of the collectors given, decoded. */
   readonly statistics: Statistics;
-  /** The memory that the open file holds besides blocks, in bytes. */
+  /** The memory that the open file holds besides blocks, in bytes; {@link rangeDeletes}, `get`, `peek` and `scan` add some 400 for each range delete. */
   readonly tailWeight: number;
   readonly #tail: Tail;
   readonly #blocks: BlockReader;
@@ -412,9 +412,7 @@ export class Sst {
 }
 
 function weightOf(tail: Tail): number {
-  let weight = OPEN_FILE_BYTES + tail.index.weight + tail.filter.weight;
-  if (tail.rangeDeletes !== undefined)
-    weight += tail.rangeDeletes.boundBytes + 200 * tail.rangeDeletes.length;
+  let weight = OPEN_FILE_BYTES + tail.index.weight + tail.filter.weight + (tail.rangeDeletes?.weight ?? 0);
   for (const { bytes } of tail.properties.collectors) weight += bytes.length + 100;
   return weight;
 }

@@ -3,7 +3,7 @@ import { compareBytes, encodeUtf8 } from '@clortho/base';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { compareRangeDeletes, encodeRangeDeletes, RangeDeleteColumns } from '../../src/file/range-deletes.ts';
-import { encodeSst, PUT, type RangeDelete, RangeDeleteIndex, Sst } from '../../src/index.ts';
+import { encodeSst, PUT, type RangeDelete, RangeDeleteIndex, type Row, Sst } from '../../src/index.ts';
 import { ByteSink } from '../../src/sink.ts';
 import { sectionOf } from '../support/section.ts';
 
@@ -14,15 +14,11 @@ const ranges = Array.from({ length: COUNT }, (_, index) => ({
   end: keyOf(2 * index + 1),
   timestamp: 2,
 }));
-const { bytes } = encodeSst(
-  Array.from({ length: 2 * COUNT }, (_, index) => ({
-    key: keyOf(index),
-    timestamp: 1,
-    kind: PUT,
-    value: keyOf(index),
-  })),
-  { rangeDeletes: ranges },
+const rows = Array.from(
+  { length: 2 * COUNT },
+  (_, index): Row => ({ key: keyOf(index), timestamp: 1, kind: PUT, value: keyOf(index) }),
 );
+const { bytes } = encodeSst(rows, { rangeDeletes: ranges });
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -32,6 +28,9 @@ describe('a file with many range deletes', () => {
     const indexed = vi.spyOn(RangeDeleteIndex, 'of');
     const sst = Sst.openBytes(bytes);
     expect(sliced).not.toHaveBeenCalled();
+    const weight = sst.tailWeight - Sst.openBytes(encodeSst(rows).bytes).tailWeight;
+    expect(weight).toBeGreaterThanOrEqual(12 * COUNT);
+    expect(weight).toBeLessThan(40 * COUNT);
 
     const found: Uint8Array[] = [];
     for await (const { key } of sst.scan()) found.push(key);

@@ -629,3 +629,23 @@ describe('the writer', () => {
     await sst.verify();
   });
 });
+
+it('an open file weighs what the keys of its index take, although they are stored without their prefix', () => {
+  const [blocks, keyBytes] = [5000, 1000];
+  const long = manyRows(blocks).map((row) => ({
+    ...row,
+    key: Buffer.concat([Buffer.alloc(keyBytes - 10), row.key]),
+  }));
+  const { bytes, summary } = encodeSst(long, { blockBytes: 1 });
+  expect(summary.tailBytes).toBeLessThan((blocks * keyBytes) / 10);
+  expect(Sst.openBytes(bytes).tailWeight / (blocks * keyBytes)).toSatisfy(
+    (times: number) => times >= 1 && times < 1.5,
+  );
+});
+
+it('an open file does not weigh as if all keys were as long as its first', () => {
+  const first: Row = { ...(rows[0] as Row), key: new Uint8Array(10_000) };
+  const weightOf = (all: readonly Row[]): number =>
+    Sst.openBytes(encodeSst(all, { blockBytes: 1 }).bytes).tailWeight;
+  expect(weightOf([first, ...manyRows(5000)])).toBeLessThan(1.2 * weightOf(manyRows(5000)));
+});
