@@ -24,23 +24,41 @@ export interface Budget {
   give(amount: number): void;
 }
 
+/** A link of the queue. No `Set`: to find the first of one takes longer with each that has left it. */
 interface Waiter {
   readonly amount: number;
   readonly admit: () => void;
+  before: Waiter | undefined;
+  behind: Waiter | undefined;
 }
 
 /** Returns a budget of which nothing is in use. */
 export function budget(limit: number): Budget {
   let used = 0;
   let isAdmitting = false;
-  const queue = new Set<Waiter>();
+  let waiting = 0;
+  let first: Waiter | undefined;
+  let last: Waiter | undefined;
+  const join = (waiter: Waiter): void => {
+    if (last === undefined) first = waiter;
+    else last.behind = waiter;
+    last = waiter;
+    waiting += 1;
+  };
+  const leave = (waiter: Waiter): void => {
+    const { before, behind } = waiter;
+    if (before === undefined) first = behind;
+    else before.behind = behind;
+    if (behind === undefined) last = before;
+    else behind.before = before;
+    waiting -= 1;
+  };
   const hasRoom = (amount: number): boolean => used === 0 || used + amount <= limit;
   const admit = (): void => {
     if (isAdmitting) return; // Who gives back on entering makes room for the next round of this loop.
     isAdmitting = true;
-    for (const waiter of queue) {
-      if (!hasRoom(waiter.amount)) break;
-      queue.delete(waiter);
+    for (let waiter = first; waiter !== undefined && hasRoom(waiter.amount); waiter = first) {
+      leave(waiter);
       used += waiter.amount;
       waiter.admit();
     }
@@ -51,18 +69,18 @@ export function budget(limit: number): Budget {
       return used;
     },
     get waiting() {
-      return queue.size;
+      return waiting;
     },
     take(amount, signal, enter) {
       throwIfAborted(signal);
-      if (queue.size === 0 && hasRoom(amount)) {
+      if (waiting === 0 && hasRoom(amount)) {
         used += amount;
         enter?.();
         return undefined;
       }
       return new Promise((resolve, reject) => {
         const onAbort = (): void => {
-          queue.delete(waiter);
+          leave(waiter);
           reject(abortedError(signal));
           admit();
         };
@@ -73,8 +91,10 @@ export function budget(limit: number): Budget {
             enter?.();
             resolve();
           },
+          before: last,
+          behind: undefined,
         };
-        queue.add(waiter);
+        join(waiter);
         addAbortListener(signal, onAbort);
       });
     },

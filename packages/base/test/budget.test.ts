@@ -65,3 +65,28 @@ describe('a budget', () => {
     expect(() => shared.take(1, abort.signal)).toThrow(expect.objectContaining({ code: 'CLORTHO_ABORTED' }));
   });
 });
+
+it('a budget keeps the order of those who stay, whoever leaves from wherever', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.array(fc.option(fc.nat(20)), { maxLength: 40 }), async (calls) => {
+      const one = budget(1);
+      await one.take(1);
+      const leaving: AbortController[] = [];
+      const entered: number[] = [];
+      const ended: unknown[] = [];
+      for (const call of calls) {
+        if (call !== null) leaving[call]?.abort();
+        else {
+          const controller = new AbortController();
+          const at = leaving.push(controller) - 1;
+          ended.push(one.take(1, controller.signal, () => entered.push(at))?.catch(() => undefined));
+        }
+      }
+      const staying = leaving.flatMap(({ signal }, at) => (signal.aborted ? [] : at));
+      expect(one.waiting).toBe(staying.length);
+      for (const _ of staying) one.give(1);
+      expect([entered, one.waiting]).toEqual([staying, 0]);
+      await Promise.all(ended);
+    }),
+  );
+});

@@ -276,8 +276,8 @@ function diskCache({
     },
     async delete(object) {
       const keys = keysOf(object, 0, object.bytes);
-      loader.forget(object.name);
-      writer.forget(object.name);
+      loader.forget(keys);
+      writer.forget(keys);
       await store.drop(keys);
     },
     settled: () => writer.settled(),

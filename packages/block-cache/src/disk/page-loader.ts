@@ -55,13 +55,12 @@ export interface PageLoader {
     length: number,
     signal: AbortSignal | undefined,
   ): Promise<Uint8Array>;
-  /** Keeps no page of the object that is in flight. */
-  forget(name: string): void;
+  /** Keeps none of these pages that is in flight. */
+  forget(keys: readonly PageKey[]): void;
 }
 
 /** Where a page will lie in what is being fetched. */
 interface Awaited {
-  readonly name: string;
   readonly fetching: Flight<Uint8Array>;
   readonly start: number;
   readonly isKept: Promise<boolean>;
@@ -115,7 +114,7 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
         return false; // The caller has the error from the payload.
       },
     );
-    const flight = { name: key.object.name, fetching, start, isKept };
+    const flight = { fetching, start, isKept };
     flights.set(key.id, flight);
   };
   const isUnderWay = (key: PageKey): boolean => flights.get(key.id)?.fetching.isAbandoned === false;
@@ -147,8 +146,8 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
     },
     isUnderWay,
     pass,
-    forget(name) {
-      for (const [id, flight] of flights) if (flight.name === name) flights.delete(id);
+    forget(keys) {
+      for (const { id } of keys) flights.delete(id);
     },
   };
 }

@@ -18,7 +18,6 @@ import type { PageStore } from './page-store.ts';
 const WRITES_MAX = 2;
 
 interface Waiting {
-  readonly name: string;
   readonly payload: Uint8Array;
   readonly isKept: Promise<boolean>;
 }
@@ -33,8 +32,8 @@ export interface PageWriter {
   find(key: PageKey): Uint8Array | undefined;
   /** Queues a page, whose bytes must not change any more, and resolves to whether it was kept; `missed` as for the store. */
   offer(key: PageKey, payload: Uint8Array, missed?: Missed): Promise<boolean>;
-  /** Keeps no page of the object that is in the queue; without a name, of any object. */
-  forget(name?: string): void;
+  /** Keeps none of these pages that is in the queue; without keys, none at all. */
+  forget(keys?: readonly PageKey[]): void;
   /** Resolves once nothing that is in the queue at the time of the call is any more. */
   settled(): Promise<void>;
 }
@@ -79,7 +78,7 @@ export function pageWriter(store: PageStore, queueBytesMax: number): PageWriter 
       }
     };
     queuedBytes += payload.length;
-    const waiting: Waiting = { name: key.object.name, payload, isKept: write() };
+    const waiting: Waiting = { payload, isKept: write() };
     return waiting;
   };
 
@@ -102,8 +101,9 @@ export function pageWriter(store: PageStore, queueBytesMax: number): PageWriter 
       queue.set(key.id, waiting);
       return waiting.isKept;
     },
-    forget(name) {
-      for (const [id, waiting] of queue) if (name === undefined || waiting.name === name) queue.delete(id);
+    forget(keys) {
+      if (keys === undefined) queue.clear();
+      else for (const { id } of keys) queue.delete(id);
     },
     async settled() {
       await Promise.all([...queue.values()].map(({ isKept }) => isKept));
