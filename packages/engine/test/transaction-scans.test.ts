@@ -122,3 +122,64 @@ it.each<[string, (store: Store) => Promise<unknown>, string]>([
   };
   expect(await codeOf(() => store.transact(work, { attempts: 1 }))).toBe(code);
 });
+
+it('show the same where they seek past a range that was deleted, with what was put into it since', async () => {
+  const stored = Array.from({ length: 300 }, (_, at) => 2 * at);
+  await using store = await storeOf(stored);
+  const place = fc.nat(600);
+  const write = fc.tuple(fc.constantFrom('put', 'del', 'deleteRange'), place, place);
+  const abandoned = new Error('nothing is to be committed');
+  await fc.assert(
+    fc.asyncProperty(fc.array(write, { maxLength: 8 }), place, place, async (writes, one, other) => {
+      const model = new Map(stored.map((number) => [number, 'stored']));
+      const work = async (transaction: Transaction): Promise<never> => {
+        for (const [type, at, to] of writes) {
+          const [low, high] = type === 'deleteRange' ? [Math.min(at, to), Math.max(at, to)] : [at, at + 1];
+          if (type === 'deleteRange') transaction.deleteRange(keyOf(low), keyOf(high));
+          else if (type === 'del') transaction.del(keyOf(at));
+          else transaction.put(keyOf(at), 'own');
+          for (let number = low; number < high; number += 1) model.delete(number);
+          if (type === 'put') model.set(at, 'own');
+        }
+        for (const [low, high] of [
+          [Math.min(one, other), Math.max(one, other)],
+          [0, 601],
+        ] as const) {
+          const range = { gte: keyOf(low), lt: keyOf(high) };
+          const rows = [...model].filter(([number]) => number >= low && number < high);
+          const lines = rows.map(([number, value]) => `${keyOf(number)}=${value}`).sort();
+          expect(await rowsOf(transaction.scan({ ...range, reverse: true }))).toEqual(lines.toReversed());
+          expect(await rowsOf(transaction.scan(range))).toEqual(lines);
+        }
+        throw abandoned;
+      };
+      await expect(store.transact(work)).rejects.toBe(abandoned);
+    }),
+    { numRuns: 300 },
+  );
+});
+
+it.each([false, true])(
+  'read little of a range that was deleted, and all on both sides of it: reverse=%s',
+  async (reverse) => {
+    const read = vi.spyOn(RangeRead.prototype, 'row');
+    onTestFinished(() => read.mockRestore());
+    for (const [changed, code] of [
+      [9, 'CLORTHO_CONFLICT'],
+      [500, 'none'],
+      [990, 'CLORTHO_CONFLICT'],
+      [2000, 'CLORTHO_CONFLICT'],
+      [-1, 'CLORTHO_CONFLICT'],
+    ] as const) {
+      await using store = await storeOf(Array.from({ length: 1000 }, (_, at) => at));
+      read.mockClear();
+      const work = async (transaction: Transaction): Promise<void> => {
+        transaction.deleteRange(keyOf(10), keyOf(990));
+        expect(await rowsOf(transaction.scan({ reverse }))).toHaveLength(20);
+        await store.put(changed < 0 ? 'a' : keyOf(changed), 'of another');
+      };
+      expect(await codeOf(() => store.transact(work, { attempts: 1 }))).toBe(code);
+      expect(read.mock.calls.length).toBeLessThan(100);
+    }
+  },
+);

@@ -37,6 +37,9 @@ export interface TransactionScanOptions extends TransactionReadOptions, KeyRange
 /** The timestamp of a row that the transaction itself has written: it has none yet. */
 export const UNCOMMITTED: number = Number.POSITIVE_INFINITY;
 
+/** After so many rows under a range that it has deleted, a scan seeks the end of that: which takes about as long. */
+const COVERED_ROWS_MAX = 32;
+
 /** Reads and writes that take effect together or not at all; see {@link Store.transact}. */
 export class Transaction {
   readonly #view: StoreView;
@@ -198,8 +201,9 @@ export class Transaction {
     const { reverse } = how;
     const keys = own.keys(reverse);
     let next = keys.next().value;
-    const stored = own.undeleted(interval, reverse);
-    if (stored !== undefined) {
+    for (let stored = own.undeleted(interval, reverse); stored !== undefined; ) {
+      let covered = 0;
+      let rest: KeyInterval | undefined;
       const range = new RangeRead(family, stored, reverse);
       this.#reads.addRange(range);
       for await (const { key, value, timestamp } of this.#reader.rowsIn(this.#view, family, stored, how)) {
@@ -217,8 +221,13 @@ export class Transaction {
           value: shown,
           timestamp: effect.kind === 'untouched' ? timestamp : UNCOMMITTED,
         };
+        covered = effect === ABSENT && written === undefined ? covered + 1 : 0;
+        if (covered < COVERED_ROWS_MAX) continue;
+        rest = onFrom(key, interval, reverse);
+        break;
       }
-      range.end();
+      if (rest === undefined) range.end();
+      stored = rest && own.undeleted(rest, reverse);
     }
     for (; next !== undefined; next = keys.next().value) yield ownRow(family, next);
   }
@@ -240,6 +249,11 @@ function ownRow(family: Family, { key, effect }: WrittenKey): ScanRow | undefine
 /** Returns the part of an interval that a scan has passed when it comes to a key. */
 function before(key: Uint8Array, { start, end }: KeyInterval, reverse: boolean): KeyInterval {
   return reverse ? { start: keySuccessor(key), end } : { start, end: key };
+}
+
+/** Returns the rest of it, the key included. */
+function onFrom(key: Uint8Array, { start, end }: KeyInterval, reverse: boolean): KeyInterval {
+  return reverse ? { start, end: keySuccessor(key) } : { start: key, end };
 }
 
 /** Tells whether own writes leave nothing of what the store has of a key. */
