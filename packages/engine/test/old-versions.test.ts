@@ -65,3 +65,34 @@ it('a scan seldom looks for lone rows where there are none, and soon again where
   // Only rows that are resolved are moved over one by one.
   expect(next.mock.calls.length).toBeLessThan(2 * newer.length + 50);
 });
+
+it('a scan of the past loads no block of rows that came later', async () => {
+  const backends = newBackends();
+  const options: OpenOptions = {
+    ...backends,
+    time: 'external',
+    compaction: 'manual',
+    tuning: { threads: 0, blockBytes: 4096, moveBytes: 2 ** 30 },
+  };
+  const keyOf = (timestamp: number, at: number): string => `${1000 + timestamp}/${at}`;
+  const writer = await open('memory:', options);
+  for (let timestamp = 1; timestamp <= COMMITS; timestamp += 1) {
+    const keys = Array.from({ length: 10 }, (_, at) => keyOf(timestamp, at));
+    await writer.write(
+      keys.map((key) => ({ type: 'put', key, value: noise(timestamp, 1000) })),
+      { timestamp },
+    );
+  }
+  await writer.compact();
+  await writer.close();
+
+  await using store = await open('memory:', { ...options, cacheBytes: 0 });
+  await store.get(keyOf(1, 0));
+  for (const asOf of [1, 7, COMMITS / 2]) {
+    const before = backends.objects.counters.bytesGot;
+    const newest = await store.scan({ asOf, reverse: true, limit: 1 }).next();
+    expect(text(newest.value?.key)).toBe(keyOf(asOf, 9));
+    expect(await rowsOf(store.scan({ asOf, gte: keyOf(asOf, 0) }))).toHaveLength(10);
+    expect(backends.objects.counters.bytesGot - before).toBeLessThan(12 * 4096);
+  }
+});

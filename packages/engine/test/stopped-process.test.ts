@@ -123,12 +123,13 @@ describe('the first read after an hour', () => {
 
   it('goes on after two seconds where the registers are silent, which is told', async () => {
     const backends = newBackends();
-    let gate: Gate | undefined;
-    const registers = hookedRegisters(backends.registers, () => gate?.wait());
+    const gate = newGate();
+    let isSilent = false;
+    const registers = hookedRegisters(backends.registers, () => (isSilent ? gate.wait() : undefined));
     const events: StoreEvent['type'][] = [];
     const onEvent = ({ type }: StoreEvent): void => void events.push(type);
     const { store, other, clock } = await afterAnHour({ ...backends, registers, onEvent });
-    gate = newGate();
+    isSilent = true;
     const read = store.get('k');
     await clock.advance(1999);
     expect(events).toEqual([]);
@@ -144,12 +145,13 @@ describe('the first read after an hour', () => {
 
   it('tells of no failure where another stop, or closing, has ended its wait', async () => {
     const backends = newBackends();
-    let gate: Gate | undefined;
-    const registers = hookedRegisters(backends.registers, () => gate?.wait());
+    const gate = newGate();
+    let isSilent = false;
+    const registers = hookedRegisters(backends.registers, () => (isSilent ? gate.wait() : undefined));
     const events: StoreEvent[] = [];
     const onEvent = (event: StoreEvent): void => void events.push(event);
     const { store, other, clock } = await afterAnHour({ ...backends, registers, onEvent, refreshMs: 60_000 });
-    gate = newGate();
+    isSilent = true;
     expect(store.peek('k')).toBe(NOT_RESIDENT);
     await clock.advance(1500);
     clock.shiftNow(HOUR_MICROS);

@@ -10,7 +10,7 @@ const OWN_TIME =
   '(file.tier === "history" ? file.minEndTimestamp - (file.minEndTimestamp % 10) : file.minTimestamp)';
 
 /** Seeds in which mutants show: between them, all of them. */
-export const KEPT_SEEDS: readonly number[] = [1, 32, 105];
+export const KEPT_SEEDS: readonly number[] = [1, 15, 32, 105];
 
 /** See the module. */
 export const PAST_MUTANTS: readonly Mutant[] = [
@@ -85,6 +85,11 @@ export const PAST_MUTANTS: readonly Mutant[] = [
   {
     name: 'a scan of the past takes all puts that have no end',
     edits: [{ file: SCAN_LEG, find: 'this.#time.latest ? NEVER : this.#time.asOf', replace: 'NEVER' }],
+    runsMax: 400,
+  },
+  {
+    name: 'a block that begins at the time of a scan is too new',
+    edits: [{ file: SHARD_CURSOR, find: 'neededUpTo: asOf', replace: 'neededUpTo: asOf - 1' }],
     runsMax: 400,
   },
   {

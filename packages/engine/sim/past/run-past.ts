@@ -39,7 +39,9 @@ const OPTIONS: OpenOptions = {
 /** Runs a seed and returns what was wrong first, if anything was. */
 export async function runPast(seed: number): Promise<string | undefined> {
   const random = seededRandom(seed);
-  const tuning = { threads: 0, blockBytes: 16, fileBytes: pick(random, [64, 300]), historyBucketMs: 0.01 };
+  // Blocks of a row, which are passed over whole, or of several times.
+  const blockBytes = seed % 4 < 2 ? 16 : 100;
+  const tuning = { threads: 0, blockBytes, fileBytes: pick(random, [64, 300]), historyBucketMs: 0.01 };
   // Of its own: what a seed does must not change with how often the store draws.
   const store = await open('memory:', { ...OPTIONS, tuning, random: seededRandom(random.uint32()) });
   const append = (older: Uint8Array, newer: Uint8Array): Uint8Array => Buffer.concat([older, newer]);

@@ -19,13 +19,17 @@ import {
   type Step,
 } from '@clortho/sst';
 import type { Tables } from '../view/tables.ts';
-import { cursorWithin, isBelowUpper } from './file-bounds.ts';
-import type { Pruning } from './pruning.ts';
+import { isBelowUpper } from './file-bounds.ts';
 
 /** Counts of blocks over all files that the cursor visited. */
 export interface BlockCounts {
   blocksRead: number;
   blocksSkipped: number;
+}
+
+/** Knows how a scan reads its files. */
+export interface FileCursors {
+  cursorOver(sst: Sst, file: FileEntry): SstCursor;
 }
 
 /** Lets go of a file and counts what was read of it. */
@@ -45,7 +49,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   bytesPassed = 0;
   readonly #tables: Tables;
   readonly #files: readonly FileEntry[];
-  readonly #pruning: Pruning | undefined;
+  readonly #cursors: FileCursors;
   readonly #counts: BlockCounts;
   #index = -1;
   #cursor: SstCursor | undefined;
@@ -60,12 +64,12 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   #isResuming = false;
 
   /** `files` are in key order and disjoint. `counts` grows as files are left. */
-  constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, pruning?: Pruning) {
+  constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, cursors: FileCursors) {
     super();
     this.#tables = tables;
     this.#files = files;
     this.#counts = counts;
-    this.#pruning = pruning;
+    this.#cursors = cursors;
   }
 
   get block(): Block | undefined {
@@ -181,7 +185,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   }
 
   #moveInto(sst: Sst, file: FileEntry): Step {
-    this.#cursor = cursorWithin(sst, file, this.#pruning?.optionsOf(sst, file));
+    this.#cursor = this.#cursors.cursorOver(sst, file);
     return this.#entering(this.#cursor);
   }
 

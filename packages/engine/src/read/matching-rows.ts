@@ -22,6 +22,7 @@ import {
   keySuccessor,
 } from '@clortho/base';
 import { type FileEntry, NO_FILES } from '@clortho/manifest';
+import type { Sst } from '@clortho/sst';
 import type { OwnBytes, Prune, ScanRow } from '../api.ts';
 import { holdsKey, overlaps } from './file-bounds.ts';
 import type { GatheredRows } from './gathered-rows.ts';
@@ -182,11 +183,16 @@ export class MatchingRows {
     const conclude: Conclude<ScanRow | number> = (lookup, target, key, signal) =>
       target === whole ? resolveLookup(lookup, whole, key, taken, signal) : lookup.newestTimestamp;
     const lookups = new Lookups(found, conclude, this.#context, this.#signal);
+    // Neighbours have one doubt, whose files take longer to find than to ask.
+    let asked: Doubt;
+    let opened: readonly (Sst | undefined)[] = [];
     await lookups.run(
       rows.map(({ key }) => key),
       (_, at) => {
         const doubt = doubts[at];
-        return doubt === 'folded' ? whole : doubt && this.#hidingFiles(whole, doubt, rows[at] as ScanRow);
+        if (doubt === undefined || doubt === 'folded') return doubt && whole;
+        if (doubt !== asked) [asked, opened] = [doubt, doubt.map(({ file }) => whole.tables.get(file))];
+        return this.#hidingFiles(whole, doubt, opened, rows[at] as ScanRow);
       },
     );
     if (lookups.haveLoaded)
@@ -201,15 +207,20 @@ export class MatchingRows {
     return settled;
   }
 
-  /** Returns the files that may have a newer version of a row where they were skipped, if there are any. */
-  #hidingFiles(whole: LookupTarget, skipped: readonly Skipped[], row: ScanRow): LookupTarget | undefined {
-    const { tables, family, files, time } = whole;
+  /** Returns the files that may have a newer version of a row where they were skipped, if there are any; some of them are `opened`. */
+  #hidingFiles(
+    whole: LookupTarget,
+    skipped: readonly Skipped[],
+    opened: readonly (Sst | undefined)[],
+    row: ScanRow,
+  ): LookupTarget | undefined {
+    const { family, files, time } = whole;
     this.#context.turns.noteFiles(skipped.length);
     hashBytes(row.key, 0, row.key.length, keyHash);
     let hiding: Set<FileEntry> | undefined;
-    for (const keys of skipped) {
-      if (tables.get(keys.file)?.mayContain(keyHash.low, keyHash.high) === false || !mayHide(keys, row))
-        continue;
+    for (let at = 0; at < skipped.length; at += 1) {
+      const keys = skipped[at] as Skipped;
+      if (opened[at]?.mayContain(keyHash.low, keyHash.high) === false || !mayHide(keys, row)) continue;
       hiding ??= new Set();
       hiding.add(keys.file);
     }

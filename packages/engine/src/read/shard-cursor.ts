@@ -6,7 +6,7 @@
  *     current    [ · · · · · ][ ·
  *
  * Invariants:
- * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to.
+ * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to. Blocks that are later than that time are not loaded.
  * - A scan of the newest state without a predicate does not go through the files of Current: most short ones have a limit and no end.
  * - Nothing is loaded here: a file that is not open is opened by the first load of its cursor, at the same time as the others'.
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
@@ -14,12 +14,12 @@
  */
 import { arrayOf, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import type { BlockCursor, SstCursor, Turn } from '@clortho/sst';
+import type { BlockCursor, Sst, SstCursor, Turn } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Tables } from '../view/tables.ts';
 import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
 import { isOneLane, type Lane, lanesOf } from './lanes.ts';
-import { LevelCursor, leaveFile } from './level-cursor.ts';
+import { type FileCursors, LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
 import { Pruning } from './pruning.ts';
 import { isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
@@ -34,7 +34,7 @@ const NO_FILES: readonly FileEntry[] = [];
 const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
 
 /** What to scan of a shard. Not a literal, for it lasts as long as the scan. */
-export class ShardRange {
+export class ShardRange implements FileCursors {
   readonly target: LookupTarget;
   readonly interval: KeyInterval;
   readonly reverse: boolean;
@@ -63,6 +63,13 @@ export class ShardRange {
     this.pruning = prune && new Pruning(prune.mayMatch, target.family.collectors, this.reverse);
     this.turn = turn;
   }
+
+  /** Returns a cursor over what the scan needs of a file. */
+  cursorOver(sst: Sst, file: FileEntry): SstCursor {
+    const { asOf } = this.target.time;
+    const options = this.pruning?.optionsOf(sst, file);
+    return cursorWithin(sst, file, file.maxTimestamp > asOf ? { ...options, neededUpTo: asOf } : options);
+  }
 }
 
 /** The sources of a scan of one shard. */
@@ -75,10 +82,11 @@ export class ShardCursor {
   #prefetches = 0;
   readonly #tables: Tables;
   readonly #report: PruneReport;
-  readonly #pruning: Pruning | undefined;
+  readonly #range: ShardRange;
 
   /** The sources of a part of a range that have something above `floor`. With `pruning`, skips by statistics and counts into `report`. */
-  constructor({ target, report, pruning }: ShardRange, interval: KeyInterval, floor: number) {
+  constructor(range: ShardRange, interval: KeyInterval, floor: number) {
+    const { target, report, pruning } = range;
     const { tables, files, time } = target;
     let delta = wantedOf(files.delta, interval, time, floor);
     let current = currentWithin(files.current, interval);
@@ -98,7 +106,7 @@ export class ShardCursor {
     this.isCurrentOnly = delta.length === 0 && history.length === 0;
     this.#tables = tables;
     this.#report = report;
-    this.#pruning = pruning;
+    this.#range = range;
     this.#addAll(delta);
     if (current.length > 0 && isOneLane(files.current)) this.#add(current as Readonly<Lane>);
     else this.#addAll(current);
@@ -133,7 +141,7 @@ export class ShardCursor {
       if (!(input instanceof LevelCursor)) leaveFile(input, this.#report);
       else {
         input.release();
-        if (this.#pruning !== undefined) this.#report.filesRead -= input.filesAhead;
+        if (this.#range.pruning !== undefined) this.#report.filesRead -= input.filesAhead;
       }
     }
   }
@@ -149,8 +157,8 @@ export class ShardCursor {
     const sst = isNear ? tables.get(lane[0]) : undefined;
     const input =
       sst === undefined
-        ? new LevelCursor(tables, lane, this.#report, this.#pruning)
-        : cursorWithin(sst, lane[0], this.#pruning?.optionsOf(sst, lane[0]));
+        ? new LevelCursor(tables, lane, this.#report, this.#range)
+        : this.#range.cursorOver(sst, lane[0]);
     // Mostly it is the only one, and the first push would make room for 17.
     if (this.#inputs === NO_INPUTS) this.#inputs = arrayOf(input);
     else this.#inputs.push(input);

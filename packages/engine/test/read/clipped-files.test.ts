@@ -7,6 +7,7 @@ import { expect, it } from 'vitest';
 import { GatheredRows } from '../../src/read/gathered-rows.ts';
 import type { LookupTarget } from '../../src/read/lookup.ts';
 import { ShardScan } from '../../src/read/scan-shard.ts';
+import { ShardRange } from '../../src/read/shard-cursor.ts';
 
 const KEYS = 40;
 
@@ -98,7 +99,7 @@ it('every row is found once, in order, the newest of its key, both ways', () => 
       } as unknown as LookupTarget;
       const report = { filesRead: 0, filesSkipped: 0, blocksRead: 0, blocksSkipped: 0 };
       const interval = { start: new Uint8Array(0), end: undefined };
-      const range = { target, interval, reverse, rowsWanted: 1000, report, pruning: undefined };
+      const range = new ShardRange(target, interval, { reverse }, 1000, report);
       const scan = new ShardScan(range, undefined);
       const gathered = { rows: new GatheredRows() };
       while (scan.fill(gathered.rows, 1000, 1e9) === ROW);

@@ -12,11 +12,12 @@
  * Invariants:
  * - Order: key ascending, timestamp descending, then earlier input first; backward moves give exactly the reverse.
  * - Forward moves follow `seekFirst` and `seek`, backward moves `seekLast` and `seekBefore`; to turn, seek.
- * - Only a seek, and a new stem, take time for every input.
+ * - Only a seek, and a new stem, take time for every input. A stem that has not lasted as long as it took to find is followed by a shorter one.
  * - Nothing is compared while an input is blocked: the order of its rows is not known.
  *
  * Most comparisons are of two numbers; see key-stem.ts. When the tree is built, a stem is found. A key without it is beyond all that
- * have it: infinity. When the winner is beyond, so is everyone, and the tree is built again with a new stem.
+ * have it: infinity. When the winner is beyond, so is everyone, and the tree is built again with a new stem. So it is
+ * after a thousand rows or so, for keys may have come to share more.
  */
 import { allEnded, compareSlices, invariant, throwIfAborted } from '@clortho/base';
 import type { Block } from '../block/block.ts';
@@ -35,6 +36,11 @@ type Seek = (input: RowCursor) => Step;
 /** A seek of an input may decode a block. */
 const SEEKS_PER_LOOK = 16;
 const LOADS_MAX = 64;
+/** To build the tree takes about as long as so many moves, and one more for so many inputs. */
+const BUILD_MOVES = 8;
+const INPUTS_PER_MOVE = 16;
+/** A stem lasts so many times as long at most: by then a longer one may do. */
+const STEM_BUILDS_MAX = 128;
 
 const seekFirst: Seek = (input) => input.seekFirst();
 const seekLast: Seek = (input) => input.seekLast();
@@ -59,6 +65,9 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   /** Whether the last move was blocked, and whether it has to build the tree anew. */
   #waiting = false;
   #rebuild = false;
+  /** Since the tree was built. */
+  #moves = 0;
+  readonly #buildMoves: number;
   #source = 0;
   #current: Input;
 
@@ -70,6 +79,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     const cursors = inputs.length > 0 ? inputs : [emptyCursor as Input];
     this.#cursors = cursors;
     this.#turn = turn;
+    this.#buildMoves = BUILD_MOVES + Math.floor(cursors.length / INPUTS_PER_MOVE);
     this.#unsought = cursors.length;
     this.#steps = cursors.map(() => END);
     this.#numbers = new Float64Array(cursors.length);
@@ -176,6 +186,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     const lanes = this.#lanes;
     lanes.begin(below);
     const { blocks, rows, limits } = lanes;
+    const chosenBefore = chosen.length;
     let winner = this.#source;
     while (chosen.hasRoom) {
       lanes.enter(winner);
@@ -208,6 +219,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
       winner = best;
     }
     lanes.end();
+    this.#moves += chosen.length - chosenBefore;
     this.#show(tree[0] as number);
   }
 
@@ -263,6 +275,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     if (this.#rebuild) {
       if (this.#unsought < steps.length || steps.includes(BLOCKED)) return this.#wait();
       this.#rebuild = false;
+      this.#stem.clear();
       this.#build();
     } else {
       const moved = this.#source;
@@ -270,7 +283,14 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
       this.#numbers[moved] = steps[moved] === ROW ? this.#numberOf(moved) : Number.POSITIVE_INFINITY;
       this.#play(moved);
       const winner = this.#tree[0] as number;
-      if (steps[winner] === ROW && !Number.isFinite(this.#numbers[winner])) this.#build();
+      this.#moves += 1;
+      const isOver =
+        !Number.isFinite(this.#numbers[winner]) || this.#moves > STEM_BUILDS_MAX * this.#buildMoves;
+      if (isOver && steps[winner] === ROW) {
+        // Else the next stem is one that the keys of this one have, too.
+        if (this.#moves >= this.#buildMoves) this.#stem.clear();
+        this.#build();
+      }
     }
     this.#waiting = false;
     return this.#show(this.#tree[0] as number);
@@ -287,11 +307,11 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     return BLOCKED;
   }
 
-  /** Finds a stem and plays all games. */
+  /** Makes the stem one of all inputs' keys, and plays all games. */
   #build(): void {
     const stem = this.#stem;
     const steps = this.#steps;
-    stem.clear();
+    this.#moves = 0;
     for (let input = 0; input < steps.length; input += 1) {
       if (steps[input] !== ROW) continue;
       const { keyBytes, keyStart, keyEnd } = this.#at(input);

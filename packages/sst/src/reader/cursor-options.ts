@@ -24,6 +24,11 @@ export interface SstCursorOptions {
    */
   readonly asOf?: number | undefined;
   /**
+   * Passes over blocks whose rows all began after this timestamp, which count neither as read nor as skipped. Unlike `asOf`, it hides
+   * no row that says what became of a key by then; later ones may still be shown.
+   */
+  readonly neededUpTo?: number | undefined;
+  /**
    * Decodes into this memory and leaves the cache alone: for a merge whose writers have the same, which copies faster.
    * Only with `readAheadBytes`, or where all bytes are in memory.
    */

@@ -23,7 +23,13 @@ export async function* scanRows(
   const readAheadBytes = options.readAheadBytes ?? READ_AHEAD_BYTES;
   const { start: lower, end: upper } = intervalOf(options);
   // Not a cursor of that time: it would pass over a version that has ended, and show the one before.
-  const cursor = sst.cursor({ lower, upper, mayMatch, readAheadBytes });
+  const cursor = sst.cursor({
+    lower,
+    upper,
+    mayMatch,
+    readAheadBytes,
+    neededUpTo: asOf < LATEST ? asOf : undefined,
+  });
   const arrived = async (first: Step): Promise<boolean> => {
     let step = first;
     while (step === BLOCKED) step = await cursor.load(signal);

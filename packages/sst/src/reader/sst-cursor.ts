@@ -42,6 +42,8 @@ const LOWER_BOUND = 2;
 const BEFORE = 3;
 /** After so many blocks that cannot match, others get their turn. */
 const SKIPPED_BLOCKS_MAX = 256;
+/** Of those that are too new, one counts for so little: no function of the caller's is asked. */
+const TOO_NEW_SHARE = 1 / 32;
 type Wish = typeof FIRST | typeof LAST | typeof LOWER_BOUND | typeof BEFORE;
 
 /** Walks the rows of one file; see {@link BlockCursor} for the moves. */
@@ -73,6 +75,7 @@ export class SstCursor implements BlockCursor {
   readonly #lower: Uint8Array | undefined;
   readonly #upper: Uint8Array | undefined;
   readonly #asOf: number;
+  readonly #neededUpTo: number | undefined;
   /** The blocks that can hold rows within the bounds: `[#firstBlock, #endBlock)`. */
   readonly #firstBlock: number;
   readonly #endBlock: number;
@@ -123,6 +126,7 @@ export class SstCursor implements BlockCursor {
     this.#upper = upper;
     // At the end of time nothing has begun later, and what has no end has not ended.
     this.#asOf = asOf < NEVER ? asOf : Number.POSITIVE_INFINITY;
+    this.#neededUpTo = options.neededUpTo;
     this.#firstBlock = lower === undefined ? 0 : Math.max(0, index.find(lower, Number.POSITIVE_INFINITY));
     this.#endBlock = upper === undefined ? index.blocks : index.find(upper, Number.POSITIVE_INFINITY) + 1;
     this.#ordinal = this.#firstBlock - 1;
@@ -343,7 +347,8 @@ export class SstCursor implements BlockCursor {
     for (;;) {
       if (ordinal < this.#firstBlock || ordinal >= this.#endBlock) return this.#leave(ordinal);
       const backward = wish === LAST || wish === BEFORE;
-      if (this.#mayShow(ordinal)) {
+      if (this.#isTooNew(ordinal)) skipped += TOO_NEW_SHARE;
+      else if (this.#mayShow(ordinal)) {
         const block = ordinal === this.#ordinal ? this.#block : this.#resident(ordinal);
         if (block === undefined) return this.#wait(ordinal, wish);
         if (ordinal !== this.#ordinal) this.#enter(ordinal, block);
@@ -356,11 +361,17 @@ export class SstCursor implements BlockCursor {
       }
       ordinal += backward ? -1 : 1;
       wish = backward ? LAST : FIRST;
-      if (skipped === SKIPPED_BLOCKS_MAX) {
+      if (skipped >= SKIPPED_BLOCKS_MAX) {
         this.#isPassing = true;
         return this.#wait(ordinal, wish);
       }
     }
+  }
+
+  #isTooNew(ordinal: number): boolean {
+    if (this.#neededUpTo === undefined) return false;
+    const { firstBlock, minTimestamps } = this.#index.partitionOf(ordinal);
+    return integerAt(minTimestamps, ordinal - firstBlock) > this.#neededUpTo;
   }
 
   /** Tells whether a block may have a row to show, by its statistics and times. */
@@ -469,7 +480,11 @@ export class SstCursor implements BlockCursor {
       (this.#wish === FIRST || this.#wish === LAST) && direction * (ordinal - this.#ordinal) > 0;
     const from = movesOn ? this.#ordinal : undefined;
     const isWanted = (next: number): boolean =>
-      next >= this.#firstBlock && next < this.#endBlock && !this.#isBeyond(next) && this.#mayShow(next);
+      next >= this.#firstBlock &&
+      next < this.#endBlock &&
+      !this.#isBeyond(next) &&
+      !this.#isTooNew(next) &&
+      this.#mayShow(next);
     const needsNext =
       this.#wish === LOWER_BOUND && this.#index.isFollowedBy(ordinal, this.#wishKey) && isWanted(ordinal + 1);
     return this.#ahead.load(ordinal, direction, from, needsNext, isWanted, signal);

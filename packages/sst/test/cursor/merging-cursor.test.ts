@@ -1,9 +1,11 @@
+import { createHash } from 'node:crypto';
 import { ClorthoError } from '@clortho/base';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { KeyStem } from '../../src/cursor/key-stem.ts';
 import { MergingCursor } from '../../src/cursor/merging-cursor.ts';
 import { Sst } from '../../src/reader/sst.ts';
-import { BLOCKED, END, PUT, ROW, type Row } from '../../src/row.ts';
+import { BLOCKED, END, NEVER, PUT, ROW, type Row } from '../../src/row.ts';
 import { encodeSst } from '../../src/writer/encode-sst.ts';
 import { ArrayCursor } from '../support/array-cursor.ts';
 import {
@@ -191,3 +193,76 @@ describe('a merging cursor', () => {
 function row(n: number): Row {
   return { key: Uint8Array.of(n), timestamp: 1, kind: PUT, value: Uint8Array.of(n) };
 }
+
+it.each([false, true])(
+  'a merging cursor finds few stems for keys that share none, once the other inputs have ended: reverse=%s',
+  (reverse) => {
+    const fileOf = (keys: readonly string[], timestamp: number): Sst =>
+      Sst.openBytes(
+        encodeSst(
+          keys.map((key): Row => ({ key: Buffer.from(key), timestamp, kind: PUT, value: Buffer.alloc(0) })),
+        ).bytes,
+      );
+    const hashed = Array.from(
+      { length: 2000 },
+      (_, at) => `m/${createHash('sha256').update(`${at}`).digest('hex')}`,
+    ).sort();
+    const counter = reverse ? 'z/counter of all' : 'a/counter of all';
+    const small = Array.from({ length: 100 }, (_, at) => fileOf([counter], 2 + at));
+    const cursor = new MergingCursor(
+      [fileOf([counter, ...hashed].sort(), 1), ...small].map((sst) => sst.cursor()),
+    );
+    const added = vi.spyOn(KeyStem.prototype, 'add');
+    onTestFinished(() => added.mockRestore());
+    const keys: string[] = [];
+    for (
+      let step = reverse ? cursor.seekLast() : cursor.seekFirst();
+      step === ROW;
+      step = reverse ? cursor.previous() : cursor.next()
+    )
+      keys.push(Buffer.from(cursor.keyBytes.subarray(cursor.keyStart, cursor.keyEnd)).toString());
+    expect(keys.slice(101)).toEqual(reverse ? hashed.toReversed() : hashed);
+    expect(added.mock.calls.length).toBeLessThan(200);
+  },
+);
+
+it('a merging cursor keeps the order of many inputs whose stems do not last', async () => {
+  const part = fc.constantFrom('a', 'b', 'aaaaaaaaaaaa', 'bbbbbbbbbbbb');
+  const keys = fc.uniqueArray(fc.array(part, { minLength: 1, maxLength: 4 }).map((parts) => parts.join('')));
+  await fc.assert(
+    fc.asyncProperty(fc.array(keys, { minLength: 1, maxLength: 3 }), async (drawn) => {
+      const rowOf = (key: string): Row => ({
+        key: Buffer.from(key),
+        timestamp: 1,
+        endTimestamp: NEVER,
+        kind: PUT,
+        value: Buffer.alloc(0),
+      });
+      const inputs = Array.from({ length: 100 }, (_, at) => (drawn[at] ?? []).toSorted().map(rowOf));
+      const expected = merged(inputs).map(({ row }) => textOf(row));
+      const cursor = new MergingCursor(blocking(inputs, [0]));
+      expect(await forward(cursor, cursor.seekFirst())).toEqual(expected);
+      expect(await backward(cursor, cursor.seekLast())).toEqual(expected.toReversed());
+    }),
+    { numRuns: 500 },
+  );
+});
+
+it('a merging cursor finds the long stem of keys that follow some without any', async () => {
+  const prefix = 'what/all/the/others/have/in/common/';
+  const keysOf = (input: number): string[] => [
+    'abc'[input] as string,
+    ...Array.from({ length: 2000 }, (_, at) => `${prefix}${10_000 + 2 * at + input}`),
+  ];
+  const rowOf = (key: string): Row => ({
+    key: Buffer.from(key),
+    timestamp: 1,
+    kind: PUT,
+    value: Buffer.alloc(0),
+  });
+  const cursor = new MergingCursor(blocking([keysOf(0).map(rowOf), keysOf(1).map(rowOf)], [0]));
+  const numbered = vi.spyOn(KeyStem.prototype, 'numberOf');
+  onTestFinished(() => numbered.mockRestore());
+  expect(await forward(cursor, cursor.seekFirst())).toHaveLength(4002);
+  expect((numbered.mock.contexts.at(-1) as KeyStem).length).toBeGreaterThan(prefix.length - 6);
+});

@@ -183,3 +183,39 @@ describe.each([false, true])('reverse=%s', (reverse) => {
     expect(cursor.bytesPassed / (cursor.current.block?.weight ?? 0)).toBeCloseTo(0.5, 1);
   });
 });
+
+describe('blocks that are later than what is needed', () => {
+  it('are passed over, and nothing else is', async () => {
+    await fc.assert(
+      fc.asyncProperty(
+        rowsArbitrary(),
+        timestampArbitrary,
+        fc.boolean(),
+        fc.integer({ min: 1, max: 200 }),
+        async (rows, asOf, reverse, blockBytes) => {
+          const { bytes } = encodeSst(rows, { blockBytes });
+          const sst = await Sst.open(sourceOf(bytes), { size: bytes.length });
+          const cursor = sst.cursor({ neededUpTo: asOf });
+          expect(needed(await visited(cursor, asOf, reverse), asOf)).toEqual(needed(rows, asOf));
+          expect(cursor.blocksRead).toBeLessThanOrEqual(
+            sst.blockTable().filter(({ minTimestamp }) => minTimestamp <= asOf).length,
+          );
+          expect(cursor.blocksSkipped).toBe(0);
+        },
+      ),
+    );
+  });
+
+  it('are not read by a scan, however many they are', async () => {
+    const rows = Array.from(
+      { length: 20_000 },
+      (_, at): Row => ({ ...(versions(`${100_000 + at}`, 1)[0] as Row), timestamp: at }),
+    );
+    const { bytes } = encodeSst(rows, { blockBytes: 1 });
+    const source = sourceOf(bytes);
+    const sst = await Sst.open(source, { size: bytes.length });
+    source.reads.length = 0;
+    expect((await sst.scan({ asOf: 3, reverse: true, limit: 1 }).next()).value?.timestamp).toBe(3);
+    expect(source.reads).toHaveLength(1);
+  });
+});
