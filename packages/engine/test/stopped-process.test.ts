@@ -138,7 +138,9 @@ describe('the first read after an hour', () => {
     await clock.advance(1000);
     expect(events).toEqual(['refreshFailing']);
     gate.open();
-    await clock.advance(2000);
+    await clock.advance(0);
+    expect(events).toEqual(['refreshFailing', 'refreshRecovered']);
+    await clock.advance(20_000);
     expect([text(await store.get('k')), ...events]).toEqual(['new', 'refreshFailing', 'refreshRecovered']);
     await Promise.all([store.close(), other.close()]);
   });

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { open, type Store, type Transaction } from '../src/index.ts';
-import { RangeRead } from '../src/transaction/read-set.ts';
+import { RangeRead, ReadSet } from '../src/transaction/read-set.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 
 const keyOf = (number: number): string => `k${1000 + number}`;
@@ -183,3 +183,14 @@ it.each([false, true])(
     }
   },
 );
+
+it('do not begin anew behind each of many short ranges that were deleted', async () => {
+  await using store = await storeOf(Array.from({ length: 4000 }, (_, at) => at));
+  const begun = vi.spyOn(ReadSet.prototype, 'addRange');
+  onTestFinished(() => begun.mockRestore());
+  await store.transact(async (transaction) => {
+    for (let at = 10; at < 4000; at += 100) transaction.deleteRange(keyOf(at), keyOf(at + 40));
+    expect(await rowsOf(transaction.scan())).toHaveLength(2400);
+  });
+  expect(begun).toHaveBeenCalledTimes(2);
+});

@@ -175,9 +175,12 @@ describe('a scan whose files vanish', () => {
   it.each([false, true])('goes on past keys that it does not show, too: reverse=%s', async (reverse) => {
     // In one file: those in files of their own would not be looked at.
     const { clock, backends, writer } = await newWriter(2 ** 20);
-    const hidden = Array.from({ length: 10 * KEYS }, (_, number) => keyOf(KEYS + number));
-    const { timestamp } = await writer.put(keyOf(0), 'first');
-    await writer.write(hidden.map((key) => ({ type: 'put', key, value: 'later' })));
+    const put = (number: number) =>
+      ({ type: 'put', key: keyOf(number), value: 'brief', family: 'brief' }) as const;
+    // Rows that have expired: blocks of later ones would be passed over.
+    await writer.write(Array.from({ length: 10 * KEYS }, (_, number) => put(KEYS + number)));
+    await clock.advance(TTL_MS + 1);
+    const { timestamp } = await writer.write(Array.from({ length: KEYS }, (_, number) => put(number)));
     await writer.compact();
     let gets = 0;
     let upheavals = 0;
@@ -187,12 +190,12 @@ describe('a scan whose files vanish', () => {
       gets = 0;
       upheavals += 1;
       // Both ends: everything is merged anew, and the files that the scan reads are deleted.
-      await writer.write([keyOf(0), keyOf(11 * KEYS)].map((key) => ({ type: 'put', key, value: 'new' })));
+      await writer.write([put(0), put(11 * KEYS)]);
       await writer.compact();
       await collect(writer, clock);
     });
     const reader = await open('memory:', { ...options, ...backends, objects, clock });
-    expect(await rowsOf(reader.scan({ asOf: timestamp, reverse }))).toHaveLength(KEYS);
+    expect(await rowsOf(reader.scan({ family: 'brief', asOf: timestamp, reverse }))).toHaveLength(KEYS);
     expect(upheavals).toBeGreaterThan(9);
     await Promise.all([writer.close(), reader.close()]);
   });

@@ -112,7 +112,7 @@ function ownedPrune(prune: Prune): Prune {
   return {
     mayMatch: bound('mayMatch'),
     where: bound('where'),
-    onEnd: prune.onEnd === undefined ? undefined : bound('onEnd'),
+    onEnd: (prune.onEnd ?? undefined) === undefined ? undefined : bound('onEnd'),
   };
 }
 

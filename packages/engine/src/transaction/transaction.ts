@@ -37,8 +37,11 @@ export interface TransactionScanOptions extends TransactionReadOptions, KeyRange
 /** The timestamp of a row that the transaction itself has written: it has none yet. */
 export const UNCOMMITTED: number = Number.POSITIVE_INFINITY;
 
-/** After so many rows under a range that it has deleted, a scan seeks the end of that: which takes about as long. */
-const COVERED_ROWS_MAX = 32;
+/**
+ * A scan seeks the end of a range that was deleted here once it has gone through so many rows of it, and as many as it had come before: to seek
+ * is to read ahead from one block on again.
+ */
+const COVERED_ROWS_MIN = 32;
 
 /** Reads and writes that take effect together or not at all; see {@link Store.transact}. */
 export class Transaction {
@@ -201,6 +204,7 @@ export class Transaction {
     const { reverse } = how;
     const keys = own.keys(reverse);
     let next = keys.next().value;
+    let read = 0;
     for (let stored = own.undeleted(interval, reverse); stored !== undefined; ) {
       let covered = 0;
       let rest: KeyInterval | undefined;
@@ -208,6 +212,7 @@ export class Transaction {
       this.#reads.addRange(range);
       for await (const { key, value, timestamp } of this.#reader.rowsIn(this.#view, family, stored, how)) {
         range.row(key, timestamp);
+        read += 1;
         for (; next !== undefined; next = keys.next().value) {
           if ((reverse ? compareBytes(key, next.key) : compareBytes(next.key, key)) >= 0) break;
           yield ownRow(family, next);
@@ -222,7 +227,7 @@ export class Transaction {
           timestamp: effect.kind === 'untouched' ? timestamp : UNCOMMITTED,
         };
         covered = effect === ABSENT && written === undefined ? covered + 1 : 0;
-        if (covered < COVERED_ROWS_MAX) continue;
+        if (covered < Math.max(COVERED_ROWS_MIN, read - covered)) continue;
         rest = onFrom(key, interval, reverse);
         break;
       }

@@ -78,6 +78,7 @@ export class Refresher {
       const sinceMs = this.#clock.monotonic() - lookedMs;
       lookedMs += sinceMs;
       this.#note(this.#keeper.readAtMs !== this.#readAtMs, Math.min(sinceMs, this.#everyMs + LATE_MS_MIN));
+      this.#readAtMs = this.#keeper.readAtMs;
       this.catchUpIfLate();
       if (this.#caughtUp === this.#stops && !this.#isRefreshing) this.#refresh().catch(this.#keepCause);
     }
@@ -99,11 +100,10 @@ export class Refresher {
 
   /** Hears whether the heads were read since the last time. */
   #note(wereRead: boolean, sinceMs: number): void {
-    this.#readAtMs = this.#keeper.readAtMs;
     this.#failingMs = wereRead ? 0 : this.#failingMs + sinceMs;
     if (wereRead) this.#cause = undefined;
     const isFailing = this.#failingMs >= FAILING_MS_MIN;
-    if (isFailing === this.#isFailing) return;
+    if (isFailing === this.#isFailing || this.#stop.aborted) return;
     this.#isFailing = isFailing;
     this.#onEvent?.(
       isFailing ? { type: 'refreshFailing', cause: this.#cause } : { type: 'refreshRecovered' },
@@ -122,12 +122,16 @@ export class Refresher {
 
   async #catchUp(stop: number): Promise<void> {
     try {
-      const refreshed = finishesWithin(this.#clock, WAIT_MS_MAX, this.#keeper.refresh());
+      // The timer would tell, too, but it may be far off.
+      const refresh = this.#keeper.refresh().then(() => this.#note(true, 0));
+      const refreshed = finishesWithin(this.#clock, WAIT_MS_MAX, refresh);
       if ((await refreshed.catch(this.#keepCause)) === true || this.#stop.aborted) return;
       // It may have been one more stop that used up the time.
       this.catchUpIfLate();
       // Reads go on with what is as old as the stop was long.
-      if (stop === this.#stops) this.#note(false, FAILING_MS_MIN);
+      if (stop !== this.#stops) return;
+      this.#readAtMs = this.#keeper.readAtMs;
+      this.#note(false, FAILING_MS_MIN);
     } finally {
       this.#caughtUp = Math.max(this.#caughtUp, stop);
     }

@@ -40,7 +40,10 @@ it('many files have few indexes, and each range delete goes into few', async () 
   const rangeDeletes = Array.from({ length: EACH }, (_, at): RangeDelete => {
     return { start: keyOf(2 * at), end: keyOf(2 * at + 1), timestamp: 1 };
   });
-  const tables = { open: () => Promise.resolve({ rangeDeletes }), clock: systemClock } as unknown as Tables;
+  const tables = {
+    open: () => Promise.resolve({ rangeDeletesBy: () => [rangeDeletes] }),
+    clock: systemClock,
+  } as unknown as Tables;
   const of = vi.spyOn(RangeDeleteIndex, 'inSteps');
   const locate = vi.spyOn(RangeDeleteIndex.prototype, 'locate');
   for (let delta: FileEntry[] = []; delta.length < FILES; locate.mockClear()) {
@@ -58,7 +61,7 @@ it('an index is not kept when another file has taken the place of one of its own
   const fileOf = (timestamp: number): FileEntry =>
     ({ rangeDeletes: 1, lower: keyOf(0), maxTimestamp: timestamp }) as FileEntry;
   const get = ({ maxTimestamp: timestamp }: FileEntry) => ({
-    rangeDeletes: [{ start: keyOf(0), end: keyOf(1), timestamp }],
+    rangeDeletesBy: () => [[{ start: keyOf(0), end: keyOf(1), timestamp }]],
   });
   const oldest = fileOf(1);
   for (const timestamp of [2, 3]) {

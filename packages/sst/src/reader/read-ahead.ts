@@ -12,6 +12,7 @@
  * together no more than a quarter of what it has come through.
  *
  * Where it has passed blocks that it does not want, stretches stay small. Then many are asked for early, together as much as it has come through.
+ * Blocks that are only too new end no stretch, if one that is wanted follows within it: they alternate wherever keys have series.
  *
  * Invariants:
  * - Reads begin when the cursor is called, never when another read ends: one that is left asks for nothing more.
@@ -22,7 +23,9 @@ import { EMPTY_BYTES } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { BlockIndex } from '../block-index/block-index.ts';
+import { integerAt } from '../column/integers.ts';
 import type { BlockReader } from './block-reader.ts';
+import type { SstCursorOptions } from './cursor-options.ts';
 import { EarlyStretches } from './early-stretches.ts';
 import type { Reading, Stretch } from './joined-reads.ts';
 
@@ -48,6 +51,7 @@ export class ReadAhead {
   /** The size of stretches that do not grow; 0 for those that do. */
   readonly #bytesFixed: number;
   readonly #memory: WorkMemory | undefined;
+  readonly #neededUpTo: number | undefined;
   /** The blocks that were loaded last, `[#first, #end)`, and their stored bytes unless it was one through the cache. */
   #first = 0;
   #end = 0;
@@ -71,11 +75,16 @@ export class ReadAhead {
   #passedBytes = 0;
 
   /** Nothing is read yet. */
-  constructor(index: BlockIndex, blocks: BlockReader, bytesFixed: number, memory: WorkMemory | undefined) {
+  constructor(
+    index: BlockIndex,
+    blocks: BlockReader,
+    { readAheadBytes = 0, memory, neededUpTo }: SstCursorOptions,
+  ) {
     this.#index = index;
     this.#blocks = blocks;
-    this.#bytesFixed = bytesFixed;
+    this.#bytesFixed = readAheadBytes;
     this.#memory = memory;
+    this.#neededUpTo = neededUpTo;
   }
 
   /** Returns a block of the stretch, decoded. */
@@ -159,6 +168,13 @@ export class ReadAhead {
     this.#windowBytes = 0;
     this.firstBlocks = 0;
     return true;
+  }
+
+  /** Tells whether all rows of a block began after what the cursor needs. */
+  isTooNew(ordinal: number): boolean {
+    if (this.#neededUpTo === undefined) return false;
+    const { firstBlock, minTimestamps } = this.#index.partitionOf(ordinal);
+    return integerAt(minTimestamps, ordinal - firstBlock) > this.#neededUpTo;
   }
 
   /** Lets go of the stretch. */
@@ -287,21 +303,18 @@ export class ReadAhead {
     isWanted: IsWanted,
   ): [first: number, end: number] {
     const index = this.#index;
-    let [first, end] = [ordinal, ordinal + 1];
-    if (direction === 1) {
-      const stop = index.offsetAt(ordinal) + windowBytes;
-      while (end < index.blocks && index.endAt(end) <= stop && isWanted(end)) end += 1;
-    } else {
-      const stop = index.endAt(ordinal) - windowBytes;
-      while (
-        index.offsetAt(first) > stop &&
-        first > 0 &&
-        index.offsetAt(first - 1) >= stop &&
-        isWanted(first - 1)
-      )
-        first -= 1;
+    const stop = direction === 1 ? index.offsetAt(ordinal) + windowBytes : index.endAt(ordinal) - windowBytes;
+    let last = ordinal;
+    for (let next = ordinal + direction; next >= 0 && next < index.blocks; next += direction) {
+      const fits =
+        direction === 1
+          ? index.endAt(next) <= stop
+          : index.offsetAt(next + 1) > stop && index.offsetAt(next) >= stop;
+      if (!fits) break;
+      if (isWanted(next)) last = next;
+      else if (!this.isTooNew(next)) break;
     }
-    return [first, end];
+    return direction === 1 ? [ordinal, last + 1] : [last, ordinal + 1];
   }
 
   #hold(first: number, end: number, bytes: Uint8Array): void {

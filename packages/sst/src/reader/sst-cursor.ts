@@ -75,7 +75,6 @@ export class SstCursor implements BlockCursor {
   readonly #lower: Uint8Array | undefined;
   readonly #upper: Uint8Array | undefined;
   readonly #asOf: number;
-  readonly #neededUpTo: number | undefined;
   /** The blocks that can hold rows within the bounds: `[#firstBlock, #endBlock)`. */
   readonly #firstBlock: number;
   readonly #endBlock: number;
@@ -117,16 +116,15 @@ export class SstCursor implements BlockCursor {
     this.#blocks = blocks;
     this.#statistics = statistics;
     this.#hasOperands = hasOperands;
-    const { mayMatch, readAheadBytes = 0, lower, upper, asOf = Number.POSITIVE_INFINITY } = options;
+    const { mayMatch, lower, upper, asOf = Number.POSITIVE_INFINITY } = options;
     this.#mayMatch = mayMatch;
     this.#onSkip = options.onSkip;
-    this.#ahead = new ReadAhead(index, blocks, readAheadBytes, options.memory);
+    this.#ahead = new ReadAhead(index, blocks, options);
     this.#memory = options.memory;
     this.#lower = lower;
     this.#upper = upper;
     // At the end of time nothing has begun later, and what has no end has not ended.
     this.#asOf = asOf < NEVER ? asOf : Number.POSITIVE_INFINITY;
-    this.#neededUpTo = options.neededUpTo;
     this.#firstBlock = lower === undefined ? 0 : Math.max(0, index.find(lower, Number.POSITIVE_INFINITY));
     this.#endBlock = upper === undefined ? index.blocks : index.find(upper, Number.POSITIVE_INFINITY) + 1;
     this.#ordinal = this.#firstBlock - 1;
@@ -347,7 +345,7 @@ export class SstCursor implements BlockCursor {
     for (;;) {
       if (ordinal < this.#firstBlock || ordinal >= this.#endBlock) return this.#leave(ordinal);
       const backward = wish === LAST || wish === BEFORE;
-      if (this.#isTooNew(ordinal)) skipped += TOO_NEW_SHARE;
+      if (this.#ahead.isTooNew(ordinal)) skipped += TOO_NEW_SHARE;
       else if (this.#mayShow(ordinal)) {
         const block = ordinal === this.#ordinal ? this.#block : this.#resident(ordinal);
         if (block === undefined) return this.#wait(ordinal, wish);
@@ -366,12 +364,6 @@ export class SstCursor implements BlockCursor {
         return this.#wait(ordinal, wish);
       }
     }
-  }
-
-  #isTooNew(ordinal: number): boolean {
-    if (this.#neededUpTo === undefined) return false;
-    const { firstBlock, minTimestamps } = this.#index.partitionOf(ordinal);
-    return integerAt(minTimestamps, ordinal - firstBlock) > this.#neededUpTo;
   }
 
   /** Tells whether a block may have a row to show, by its statistics and times. */
@@ -483,7 +475,7 @@ export class SstCursor implements BlockCursor {
       next >= this.#firstBlock &&
       next < this.#endBlock &&
       !this.#isBeyond(next) &&
-      !this.#isTooNew(next) &&
+      !this.#ahead.isTooNew(next) &&
       this.#mayShow(next);
     const needsNext =
       this.#wish === LOWER_BOUND && this.#index.isFollowedBy(ordinal, this.#wishKey) && isWanted(ordinal + 1);

@@ -206,6 +206,24 @@ describe('blocks that are later than what is needed', () => {
     );
   });
 
+  it.each([false, true])(
+    'are read along between blocks that are needed, not behind the last: reverse=%s',
+    async (reverse) => {
+      const rows = Array.from(
+        { length: 1000 },
+        (_, at): Row => ({ ...(versions(`${1000 + at}`, 1)[0] as Row), timestamp: at % 10 === 5 ? 1 : 2 }),
+      );
+      const { bytes } = encodeSst(rows, { blockBytes: 1 });
+      const source = sourceOf(bytes);
+      const sst = await Sst.open(source, { size: bytes.length });
+      source.reads.length = 0;
+      let found = 0;
+      for await (const _ of sst.scan({ asOf: 1, reverse })) found += 1;
+      const [first, end] = [5, 996].map((ordinal) => sst.blockTable()[ordinal]?.offset) as [number, number];
+      expect([found, source.reads]).toEqual([100, [{ offset: first, length: end - first }]]);
+    },
+  );
+
   it('are not read by a scan, however many they are', async () => {
     const rows = Array.from(
       { length: 20_000 },
