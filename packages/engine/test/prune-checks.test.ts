@@ -224,3 +224,20 @@ async function replaceFiles(options: OpenOptions): Promise<void> {
   await keeper.compact();
   for (let pass = 0; pass < 2; pass += 1) await keeper.gc();
 }
+
+it('rows are checked against the filters of the files that were skipped where they are, which change within a chunk', async () => {
+  await using store = await open('memory:', { compaction: 'manual', families: { default: { statistics } } });
+  const putAll = (numbers: readonly number[], value: number): Promise<unknown> =>
+    store.write(
+      numbers.map((number) => ({ type: 'put', key: `${10_000 + number}`, value: Uint8Array.of(value) })),
+    );
+  const all = Array.from({ length: 2000 }, (_, number) => number);
+  await putAll(all, Y);
+  await store.compact();
+  for (let from = 0; from < all.length; from += 200)
+    await putAll(
+      all.slice(from, from + 200).filter((number) => number % 2 === 0),
+      0,
+    );
+  expect(await linesOf(store.scan({ prune }))).toHaveLength(1000);
+});

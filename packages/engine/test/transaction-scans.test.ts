@@ -194,3 +194,11 @@ it('do not begin anew behind each of many short ranges that were deleted', async
   });
   expect(begun).toHaveBeenCalledTimes(2);
 });
+
+it('show none of many keys that were deleted one by one', async () => {
+  await using store = await storeOf(Array.from({ length: 200 }, (_, at) => at));
+  await store.transact(async (transaction) => {
+    for (let at = 1; at < 199; at += 1) transaction.del(keyOf(at));
+    expect(await rowsOf(transaction.scan())).toEqual([0, 199].map((at) => `${keyOf(at)}=stored`));
+  });
+});

@@ -4,7 +4,7 @@ import { spanOf } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst, SstCursor, SstCursorOptions } from '@clortho/sst';
 
-/** Returns a cursor over the rows of `sst` that `file`, which may be a part of it, shows. */
+/** Returns a cursor over the rows of `sst` that `file`, which may be a part of it, shows; the bounds of a part replace those of `options`. */
 export function cursorWithin(sst: Sst, file: FileEntry, options?: SstCursorOptions): SstCursor {
   const { minKey, maxKey } = sst.summary;
   const isCut = compareBytes(minKey, file.lower) < 0 || !isBelowUpper(file, maxKey);

@@ -12,7 +12,7 @@
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
  *   however far the scan got. Files behind the end of a scan that was left are neither.
  */
-import { arrayOf, intersectIntervals, type KeyInterval, keyInterval } from '@clortho/base';
+import { arrayOf, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import type { BlockCursor, Sst, SstCursor, Turn } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
@@ -70,11 +70,8 @@ export class ShardRange implements FileCursors {
     const options = this.pruning?.optionsOf(sst, file);
     if (file.maxTimestamp <= asOf) return cursorWithin(sst, file, options);
     // Without bounds it would pass over all that is later, far beyond them.
-    const { start: lower, end: upper } = intersectIntervals(
-      this.interval,
-      keyInterval(file.lower, file.upper),
-    );
-    return sst.cursor({ ...options, lower, upper, neededUpTo: asOf });
+    const { start: lower, end: upper } = this.interval;
+    return cursorWithin(sst, file, { ...options, lower, upper, neededUpTo: asOf });
   }
 }
 

@@ -12,7 +12,7 @@
  */
 import { compareSlices } from '@clortho/base';
 import { integerAt } from '../column/integers.ts';
-import { type Keys, keyStartAt } from '../column/keys.ts';
+import { compareKeysAt, keyStartAt } from '../column/keys.ts';
 import { countBefore } from '../column/search-keys.ts';
 import { corruptFile } from '../section.ts';
 import { type IndexPartition, partitionWeight } from './index-partition.ts';
@@ -203,27 +203,16 @@ function checkedPartition(
   const expected = (table.blocks[number + 1] as number) - (table.blocks[number] as number);
   const first =
     blocks === expected &&
-    compareEntries(firstKeys, 0, table.firstKeys, number) === 0 &&
+    compareKeysAt(firstKeys, 0, table.firstKeys, number) === 0 &&
     integerAt(firstTimestamps, 0) === integerAt(table.firstTimestamps, number);
   if (!first)
     throw corruptFile(name, table.offsets[number] as number, 'partition is not the one of the table');
   if (number + 1 < table.partitions) {
-    const order = compareEntries(firstKeys, blocks - 1, table.firstKeys, number + 1);
+    const order = compareKeysAt(firstKeys, blocks - 1, table.firstKeys, number + 1);
     const times = integerAt(firstTimestamps, blocks - 1) - integerAt(table.firstTimestamps, number + 1);
     if (order > 0 || (order === 0 && times <= 0)) {
       throw corruptFile(name, table.offsets[number] as number, 'partition reaches into the next one');
     }
   }
   return partition;
-}
-
-function compareEntries(left: Keys, leftIndex: number, right: Keys, rightIndex: number): number {
-  return compareSlices(
-    left.keyBytes,
-    keyStartAt(left, leftIndex),
-    keyStartAt(left, leftIndex + 1),
-    right.keyBytes,
-    keyStartAt(right, rightIndex),
-    keyStartAt(right, rightIndex + 1),
-  );
 }

@@ -21,6 +21,7 @@
  * - Prefixes are as long as possible: equal columns have equal bytes.
  */
 
+import { compareSlices } from '@clortho/base';
 import type { WorkMemory } from '../block/work-memory.ts';
 import { checkAllocation, corruptSection, type Section, takeBytes, takeVarint } from '../section.ts';
 import type { ByteSink } from '../sink.ts';
@@ -69,6 +70,18 @@ const { FENCE_ROWS, KEY_START, ROW_NUMBERS } = ROW_TABLE;
 /** Returns where key `row` begins in the bytes; for `rows`, where the last one ends. */
 export function keyStartAt(keys: Keys, row: number): number {
   return keys.table[row * ROW_NUMBERS + KEY_START] as number;
+}
+
+/** Compares a key of one column with one of another, or of the same. */
+export function compareKeysAt(left: Keys, leftIndex: number, right: Keys, rightIndex: number): number {
+  return compareSlices(
+    left.keyBytes,
+    keyStartAt(left, leftIndex),
+    keyStartAt(left, leftIndex + 1),
+    right.keyBytes,
+    keyStartAt(right, rightIndex),
+    keyStartAt(right, rightIndex + 1),
+  );
 }
 
 /** Encodes the sorted keys `bytes[offsets[i], offsets[i + 1])` for i in `[0, count)`. */

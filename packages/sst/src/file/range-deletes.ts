@@ -17,7 +17,7 @@ import {
 } from '../column/byte-strings.ts';
 import { encodeIntegers, type Integers, integerAt } from '../column/integers.ts';
 import { encodeKeyList } from '../column/key-list.ts';
-import { decodeKeys, type Keys, keyStartAt, keysWeight } from '../column/keys.ts';
+import { compareKeysAt, decodeKeys, type Keys, keyStartAt, keysWeight } from '../column/keys.ts';
 import { decodeTimestamps } from '../column/timestamps.ts';
 import { BOUND_BYTES_MAX, RANGE_DELETES_MAX } from '../limits.ts';
 import type { RangeDelete } from '../row.ts';
@@ -106,17 +106,9 @@ export class RangeDeleteColumns {
 
   /** As {@link compareRangeDeletes}. */
   #compare(left: number, right: number): number {
-    const starts = this.#starts;
     const ends = this.#ends;
     return (
-      compareSlices(
-        starts.keyBytes,
-        keyStartAt(starts, left),
-        keyStartAt(starts, left + 1),
-        starts.keyBytes,
-        keyStartAt(starts, right),
-        keyStartAt(starts, right + 1),
-      ) ||
+      compareKeysAt(this.#starts, left, this.#starts, right) ||
       integerAt(this.#timestamps, right) - integerAt(this.#timestamps, left) ||
       compareSlices(
         ends.bytes,
