@@ -6,7 +6,8 @@
  *     current    [ · · · · · ][ ·
  *
  * Invariants:
- * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to. Blocks that are later than that time are not loaded.
+ * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to.
+ * - Blocks that are later than that time are not decoded, and fetched only between others that are needed.
  * - A scan of the newest state without a predicate does not go through the files of Current: most short ones have a limit and no end.
  * - Nothing is loaded here: a file that is not open is opened by the first load of its cursor, at the same time as the others'.
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
