@@ -48,6 +48,7 @@ export {
 } from './key-interval.ts';
 export { LatencyHistogram, type LatencySummary } from './latency-histogram.ts';
 export { type Limiter, limiter } from './limiter.ts';
+export { partitionPoint } from './partition-point.ts';
 export { pooledCopy } from './pooled-copy.ts';
 export { isPortableKey, isPortableText, notPortable } from './portable.ts';
 export { type Random, randomBelow, randomFraction, seededRandom, systemRandom } from './random.ts';

@@ -2,7 +2,7 @@
  * Keys across a line: every bound has its place by rank, so that a store whose keys share a long beginning, or crowd at one
  * end, still fills the width.
  */
-import { compareBytes, equalBytes } from '@clortho/base';
+import { compareBytes, equalBytes, partitionPoint } from '@clortho/base';
 
 /** A range of keys; without an upper bound, up to the end of all keys. */
 export interface KeyBounds {
@@ -46,12 +46,5 @@ export function keyAxis(ranges: readonly KeyBounds[], width: number): KeyAxis {
 }
 
 function rankOf(keys: readonly Uint8Array[], key: Uint8Array): number {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (compareBytes(keys[middle] as Uint8Array, key) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(keys, (each) => compareBytes(each, key) < 0);
 }

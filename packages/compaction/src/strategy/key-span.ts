@@ -8,7 +8,7 @@
  * Invariants:
  * - Both bounds of the ranges ascend. Where long keys are cut and files begin alike, order by `compareBounds` sees to it.
  */
-import { compareBytes } from '@clortho/base';
+import { compareBytes, partitionPoint } from '@clortho/base';
 import type { KeyRange } from '../versions/clip-range-deletes.ts';
 import { compareUppers, isAtOrBelow } from './overlap.ts';
 
@@ -17,26 +17,14 @@ export type Span = readonly [start: number, end: number];
 
 /** Returns the positions of the ranges that share a key with `range`. */
 export function spanOf(ranges: readonly KeyRange[], { lower, upper }: KeyRange): Span {
-  const start = bisect(ranges, (other) => !isAtOrBelow(other.upper, lower));
+  const start = partitionPoint(ranges, (other) => isAtOrBelow(other.upper, lower));
   if (upper === undefined) return [start, ranges.length];
-  return [start, bisect(ranges, (other) => compareBytes(other.lower, upper) >= 0)];
+  return [start, partitionPoint(ranges, (other) => compareBytes(other.lower, upper) < 0)];
 }
 
 /** Returns the positions that two spans share; they are none where the end is not above the start. */
 export function commonSpan(left: Span, right: Span): Span {
   return [Math.max(left[0], right[0]), Math.min(left[1], right[1])];
-}
-
-/** Returns the position from which on `holds` is true. */
-function bisect(ranges: readonly KeyRange[], holds: (range: KeyRange) => boolean): number {
-  let low = 0;
-  let high = ranges.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (holds(ranges[middle] as KeyRange)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 /** Returns the least range that has all keys of one range or more. */

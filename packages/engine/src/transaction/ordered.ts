@@ -7,6 +7,7 @@
  * - No page is empty, and no two entries have the same text.
  * - A page that copies share is not changed: whoever wants to takes a copy of it.
  */
+import { partitionPoint } from '@clortho/base';
 
 /** What is ordered. */
 export interface Entry {
@@ -51,7 +52,7 @@ export class Ordered<T extends Entry> {
 
   /** Returns the last entry that is below a text. */
   below(text: string): T | undefined {
-    const page = this.#pages[countWhile(this.#pages, (each) => (each[0] as T).text < text) - 1];
+    const page = this.#pages[partitionPoint(this.#pages, (each) => (each[0] as T).text < text) - 1];
     return page?.[countBelow(page, text) - 1];
   }
 
@@ -83,28 +84,16 @@ export class Ordered<T extends Entry> {
 
   /** Returns the last page that does not begin above a text, or the first one. */
   #pageOf(text: string): number {
-    return Math.max(0, countWhile(this.#pages, (page) => (page[0] as T).text <= text) - 1);
+    return Math.max(0, partitionPoint(this.#pages, (page) => (page[0] as T).text <= text) - 1);
   }
 }
 
 /** Returns the last of ascending entries that is not above a text. */
 function floorOf<T extends Entry>(entries: readonly T[], text: string): T | undefined {
-  const count = countWhile(entries, (entry) => entry.text <= text);
+  const count = partitionPoint(entries, (entry) => entry.text <= text);
   return count === 0 ? undefined : entries[count - 1];
 }
 
 function countBelow(entries: readonly Entry[], text: string): number {
-  return countWhile(entries, (entry) => entry.text < text);
-}
-
-/** Returns for how many of the first items something holds that holds for no later one. */
-function countWhile<T>(items: readonly T[], holds: (item: T) => boolean): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (holds(items[middle] as T)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(entries, (entry) => entry.text < text);
 }

@@ -5,6 +5,7 @@
  * - Keys are compared in their order form (see `orderKey`): bytes unsigned, numbers by value.
  * - Stored items have both key attributes, of the right type and size, and at most 400 KB.
  */
+import { partitionPoint } from '@clortho/base';
 import { type AttributeValue, type Item, itemBytes, orderKey, typeOf } from './attribute-value.ts';
 import { type ServiceError, validationError } from './service-error.ts';
 
@@ -59,7 +60,7 @@ export function createTable(schema: KeySchema): Table {
   let itemCount = 0;
   const find = ({ partition, sort }: Position): { entries: Entry[]; index: number; found: boolean } => {
     const entries = partitions.get(partition) ?? [];
-    const index = lowerBound(entries, sort);
+    const index = partitionPoint(entries, ({ position }) => position.sort < sort);
     return { entries, index, found: entries[index]?.position.sort === sort };
   };
   return {
@@ -87,18 +88,6 @@ export function createTable(schema: KeySchema): Table {
     partition: (partition) => partitions.get(partition) ?? [],
     entries: () => [...partitions.values()].flat(),
   };
-}
-
-/** Returns the index of the first entry at or above `sort`. */
-function lowerBound(entries: readonly Entry[], sort: string): number {
-  let low = 0;
-  let high = entries.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((entries[middle] as Entry).position.sort < sort) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /**

@@ -7,10 +7,10 @@
  * Invariants:
  * - Per shard and per key, commits are in the order of their timestamps, no two of them equal.
  */
+import { partitionPoint } from '@clortho/base';
 import type { HistoryValue } from '../history-operation.ts';
 import type { PreparedOperation } from '../prepared-operation.ts';
 import { type Assumptions, type DatedFinding, dateOf } from './assumptions.ts';
-import { partitionPoint } from './partition-point.ts';
 
 /** One or several writes that took effect together. */
 export interface Commit {
@@ -83,9 +83,7 @@ export function timelinesOf(
 
 /** Returns the place of the last version at or below a time; -1 if there is none. */
 export function lastAt(versions: readonly Version[], timestamp: number): number {
-  return (
-    partitionPoint(versions.length, (place) => (versions[place] as Version).commit.timestamp <= timestamp) - 1
-  );
+  return partitionPoint(versions, ({ commit }) => commit.timestamp <= timestamp) - 1;
 }
 
 /** Splits writes of one timestamp into those that share shards, directly or through others. */

@@ -3,8 +3,8 @@
  *
  * Nodes are events, numbered from 0, and moments of time behind them, which no explanation names.
  */
+import { partitionPoint } from '@clortho/base';
 import type { Suspect } from './assumptions.ts';
-import { partitionPoint } from './partition-point.ts';
 
 /** Why one node comes before another, said of the first; absent for edges of time. */
 export interface Reason {
@@ -131,5 +131,5 @@ export class OrderGraph {
 }
 
 function countBelow(sorted: readonly number[], bound: number): number {
-  return partitionPoint(sorted.length, (place) => (sorted[place] as number) < bound);
+  return partitionPoint(sorted, (each) => each < bound);
 }

@@ -11,13 +11,13 @@
  * - A cut contains what returned longer ago than the read may be stale, and what its process saw or wrote before.
  * - It contains nothing that was invoked after the read had returned.
  */
+import { partitionPoint } from '@clortho/base';
 import type { HistoryOperation, HistoryRead } from '../history-operation.ts';
 import { matches, type PreparedOperation } from '../prepared-operation.ts';
 import type { DatedFinding, Suspect } from './assumptions.ts';
 import { isStale, type SeenVersions } from './choose-versions.ts';
 import type { Commit, Timelines, Version } from './commit.ts';
 import { type Cut, type Demand, extendCut, type Shard } from './cut.ts';
-import { partitionPoint } from './partition-point.ts';
 import { writersOf } from './past-reads.ts';
 
 /** Something that returned, and what its process knows from then on. */
@@ -135,7 +135,7 @@ function agedDemands({ chains }: Timelines): (before: number) => Demand[] {
   return (before) =>
     [...chains].flatMap(([shard, chain]): Demand[] => {
       const returns = earliest.get(shard) as number[];
-      const count = partitionPoint(chain.length, (place) => (returns[place] as number) < before);
+      const count = partitionPoint(returns, (returned) => returned < before);
       return count === 0 ? [] : [{ shard, count, why: 'age', by: chain[count - 1] as Commit }];
     });
 }
@@ -167,10 +167,7 @@ function judge(
       const shard = shardOf(read.key);
       const placeOf = ({ commit }: Version): number => commit.places.get(shard) as number;
       const reach = cut.get(shard);
-      const next = partitionPoint(
-        all.length,
-        (place) => placeOf(all[place] as Version) < (reach?.count ?? 0),
-      );
+      const next = partitionPoint(all, (version) => placeOf(version) < (reach?.count ?? 0));
       const current = all[next - 1];
       if (matches(read, current?.value, current?.commit.timestamp)) continue;
       const fitting = all.slice(next).find(({ commit, value }) => matches(read, value, commit.timestamp));
