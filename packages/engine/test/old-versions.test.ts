@@ -1,9 +1,9 @@
-/** Scans of keys that are written again and again: what they read does not grow with the versions. */
+/** Reads of keys that are written again and again: what they read does not grow with the versions. */
 import { type BlockCursor, MergingCursor } from '@clortho/sst';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
-import { newBackends } from './support/backends.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 
 const KEYS = ['a', 'b', 'c'];
@@ -94,5 +94,42 @@ it('a scan of the past loads no block of rows that came later', async () => {
     expect(text(newest.value?.key)).toBe(keyOf(asOf, 9));
     expect(await rowsOf(store.scan({ asOf, gte: keyOf(asOf, 0) }))).toHaveLength(10);
     expect(backends.objects.counters.bytesGot - before).toBeLessThan(12 * 4096);
+  }
+});
+
+it('a read of the past asks the file of History that ended next, however many ended later', async () => {
+  const [windows, keys, windowMs] = [40, 50, 1];
+  const backends = newBackends();
+  const options: OpenOptions = {
+    ...backends,
+    time: 'external',
+    compaction: 'manual',
+    tuning: { threads: 0, headFileBytes: 0, historyBucketMs: windowMs },
+  };
+  const timeOf = (window: number): number => 1000 * windowMs * (window + 1);
+  const put = (key: string, window: number) => ({ type: 'put', key, value: `${window}` }) as const;
+  await using writer = await open('memory:', options);
+  // Every file has a row that is as old as the store, and the later it ends, the lower its bound.
+  const lasting = Array.from({ length: windows }, (_, window) => `a${2 * windows - window}`);
+  for (let window = 0; window < windows; window += 1) {
+    const busy = Array.from({ length: keys }, (_, at) => `k${at}`);
+    const written = [...busy, ...(window === 0 ? lasting : [lasting[window] as string])];
+    await writer.write(
+      written.map((key) => put(key, window)),
+      { timestamp: timeOf(window) },
+    );
+  }
+  await writer.compact();
+
+  for (let window = 0; window < windows; window += 1) {
+    const read = new Set<string>();
+    const objects = hookedObjects(backends.objects, (call, key) => {
+      if (call === 'get' && key.startsWith('sst/')) read.add(key);
+      return undefined;
+    });
+    await using store = await open('memory:', { ...options, objects, readOnly: true });
+    expect(text(await store.get('k7', { asOf: timeOf(window) }))).toBe(`${window}`);
+    // Current, that file, and one that is opened ahead.
+    expect(read.size).toBeLessThanOrEqual(3);
   }
 });

@@ -1,7 +1,7 @@
 /**
  * Point lookup: all versions of one key that a read at one time can need, newest source first.
  *
- *     delta runs, newest first  ->  current  ->  history (only if nothing newer was found)
+ *     delta runs, newest first  ->  current  ->  history, by its ends (only if nothing newer was found)
  *
  * A lookup is a state machine that runs synchronously as long as memory can answer: `step` until it is not
  * BLOCKED, awaiting `load` in between. `peek` is a lookup that gives up when blocked.
@@ -11,13 +11,14 @@
  * - A file is opened only if its key range and its times allow the key, and read only if its filter does.
  * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
  */
-import { EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
+import { EMPTY_BYTES, type Hash64, hashBytes, partitionPoint } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import { OPENINGS_AHEAD_MAX, type Tables } from '../view/tables.ts';
 import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
+import { byLastEnd } from './history-order.ts';
 import type { KnownFolds } from './known-folds.ts';
 import { rangeDeletesOf } from './range-deletes.ts';
 import { isSuperseded, type ReadTime } from './read-time.ts';
@@ -174,11 +175,11 @@ export class Lookup {
 
   /** Has the next files of the tier opened: a key that was in none of so many is not likely to be in the next one. */
   #openAhead(signal: AbortSignal | undefined): void {
-    const { tables, time } = this.#open();
+    const { tables } = this.#open();
     let left = this.#sorted ? 0 : Math.min(this.#asked, OPENINGS_AHEAD_MAX);
     for (let at = this.#next; at < this.#tier.length && left > 0; at += 1) {
       const file = this.#tier[at] as FileEntry;
-      if (!this.#mayHold(file, time)) continue;
+      if (!this.#mayHold(file)) continue;
       tables.openAhead(file, signal);
       left -= 1;
     }
@@ -193,7 +194,7 @@ export class Lookup {
     const { folds, family, time } = this.#open();
     let step = this.#step;
     for (; step === ROW && this.#isOnKey(cursor); step = cursor.next()) {
-      // The buckets of History are in no order: another one may hold the version that was alive.
+      // A later file of History may hold the version that was alive.
       if (cursor.endTimestamp <= time.asOf) break;
       if (!this.#group.begun) this.#group.begin(cursor);
       this.#group.push(cursor);
@@ -225,7 +226,7 @@ export class Lookup {
       while (this.#next < this.#tier.length) {
         const file = this.#tier[this.#next++] as FileEntry;
         if (this.#sorted && !isFromLower(file, this.#key)) break;
-        if (this.#mayHold(file, time)) return file;
+        if (this.#mayHold(file)) return file;
       }
       if (this.#tiersLeft === 0) return undefined;
       this.#tiersLeft -= 1;
@@ -235,7 +236,8 @@ export class Lookup {
       this.#sorted = false;
       if (this.#tiersLeft === 1) this.#enterCurrent(files.current);
       // A row of History ended before every version of the delta tier began: no operand is folded onto it.
-      else this.#tier = time.latest || this.#group.length > 0 ? [] : files.history;
+      else if (time.latest || this.#group.length > 0) this.#tier = NO_FILES;
+      else this.#enterHistory(files.history, time);
     }
   }
 
@@ -246,8 +248,13 @@ export class Lookup {
     this.#sorted = true;
   }
 
-  #mayHold(file: FileEntry, time: ReadTime): boolean {
-    if (file.rows === 0 || file.minTimestamp > this.#latest || isSuperseded(file, time.asOf)) return false;
-    return holdsKey(file, this.#key);
+  /** Sets the tier to History, from the first file in which something ends after the time of the read. */
+  #enterHistory(history: readonly FileEntry[], { asOf }: ReadTime): void {
+    this.#tier = byLastEnd(history);
+    this.#next = partitionPoint(this.#tier, (file) => isSuperseded(file, asOf));
+  }
+
+  #mayHold(file: FileEntry): boolean {
+    return file.rows > 0 && file.minTimestamp <= this.#latest && holdsKey(file, this.#key);
   }
 }
