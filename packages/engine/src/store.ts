@@ -283,7 +283,8 @@ export class Store {
 
   /** Puts one value; see {@link Store.write}. With a condition, throws `CLORTHO_CONFLICT` if it does not hold. */
   put(key: Bytes, value: Bytes, options: PutOptions = {}): Promise<WriteResult> {
-    const { family, ifAbsent, ifVersion } = options;
+    // Options that are no object are refused there.
+    const { family, ifAbsent, ifVersion } = options ?? {};
     return this.#write([{ type: 'put', key, value, family, ifAbsent, ifVersion }], options, 'put');
   }
 
@@ -317,7 +318,7 @@ export class Store {
 
   /** Deletes one key; see {@link Store.write}. */
   del(key: Bytes, options: DelOptions = {}): Promise<WriteResult> {
-    return this.#write([{ type: 'del', key, family: options.family }], options, 'del');
+    return this.#write([{ type: 'del', key, family: options?.family }], options, 'del');
   }
 
   /**

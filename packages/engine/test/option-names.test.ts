@@ -99,6 +99,12 @@ it('the options of a read are an object, and a misspelt one is found among usual
   await store.close();
 });
 
+it('so are those of a write, which fails by its promise', async () => {
+  await using store = await open('memory:', quiet);
+  for (const written of [store.put('k', 'v', null as never), store.del('k', null as never)])
+    expect(await codeOf(() => written)).toBe('CLORTHO_INVALID');
+});
+
 it('keys are an array', async () => {
   const store = await open('memory:', quiet);
   expect(await codeOf(() => store.getMany('abc' as never))).toBe('CLORTHO_INVALID');
