@@ -1,5 +1,5 @@
 /** Transactions: own writes, conflicts of points and ranges, order, retries. */
-import { ClorthoError, seededRandom, systemClock } from '@clortho/base';
+import { ClorthoError, concatBytes, seededRandom, systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type Transaction, UNCOMMITTED } from '../src/index.ts';
@@ -458,3 +458,34 @@ describe('transactions side by side', () => {
     await Promise.all(stores.map((store) => store.close()));
   });
 });
+
+it.each(['untouched', 'put', 'del'])(
+  'operands that make a value grow are not merged into all of it one by one: %s',
+  async (first) => {
+    let copied = 0;
+    const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
+      copied += older.length + newer.length;
+      return concatBytes([older, newer]);
+    };
+    const families = { default: { merge: { name: 'joined', version: 1, merge } } };
+    await using store = await open('memory:', { ...quiet, families });
+    await store.put('k', 'stored;');
+    let expected = { untouched: 'stored;', put: 'put;', del: '' }[first] as string;
+    await store.transact(async (transaction) => {
+      if (first === 'put') transaction.put('k', 'put;');
+      if (first === 'del') transaction.del('k');
+      for (let number = 1; number <= 3000; number += 1) {
+        const operand = `${number};`.padStart(number % 200);
+        transaction.merge('k', operand);
+        expected += operand;
+        if (number % 701 !== 0) continue;
+        const value = await transaction.get('k');
+        expect(text(value)).toBe(expected);
+        value?.fill(0);
+        expect(await rowsOf(transaction.scan())).toEqual([`k=${expected}`]);
+      }
+      expect(copied).toBeLessThan(50 * expected.length);
+    });
+    expect(text(await store.get('k'))).toBe(expected);
+  },
+);

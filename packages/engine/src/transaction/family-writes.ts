@@ -9,12 +9,15 @@ import { keyOf, LAST_TEXT, textOf } from './key-text.ts';
 import { type Entry, Ordered } from './ordered.ts';
 
 /** What the writes so far make of a key. */
-export type Effect =
-  | { readonly kind: 'untouched' }
-  | { readonly kind: 'absent' }
-  | { readonly kind: 'value'; readonly value: Uint8Array }
-  /** To be merged into what the store has. */
-  | { readonly kind: 'operand'; readonly value: Uint8Array };
+export type Effect = { readonly kind: 'untouched' } | { readonly kind: 'absent' } | Written;
+
+/** A value, or an operand that is to be merged into what the store has. */
+export interface Written {
+  readonly kind: 'value' | 'operand';
+  readonly value: Uint8Array;
+  /** What `value` has yet to be merged into: much longer than it. */
+  readonly onto?: Written | undefined;
+}
 
 /** No write concerns the key. */
 export const UNTOUCHED: Effect = { kind: 'untouched' };

@@ -13,7 +13,10 @@ import { mergeValues } from '@clortho/compaction';
 import type { Operation, OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { ownedKeyBytes, valueBytes } from '../input/bytes.ts';
-import { ABSENT, type Effect, FamilyWrites, UNTOUCHED } from './family-writes.ts';
+import { ABSENT, type Effect, FamilyWrites, UNTOUCHED, type Written } from './family-writes.ts';
+
+/** Operands are merged into a longer value only once they are half as long: else one that grows would be copied with each of them. */
+const SHORT_BYTES = 1024;
 
 /** The write set of one attempt. */
 export class PendingWrites {
@@ -100,11 +103,13 @@ export function valueAfter(family: Family, effect: Effect, base: OwnBytes | unde
     case 'absent':
       return undefined;
     case 'value':
-      return new Uint8Array(effect.value);
-    case 'operand':
-      return base === undefined
-        ? new Uint8Array(effect.value)
-        : (merged(family, base, effect.value) as OwnBytes);
+    case 'operand': {
+      let { value } = effect;
+      for (let { onto } = effect; onto !== undefined; onto = onto.onto)
+        value = merged(family, onto.value, value);
+      if (effect.kind === 'operand' && base !== undefined) value = merged(family, base, value);
+      return value === effect.value ? new Uint8Array(value) : (value as OwnBytes);
+    }
   }
 }
 
@@ -115,8 +120,17 @@ function mergeInto(family: Family, effect: Effect, operand: Uint8Array): Effect 
     case 'absent':
       return { kind: 'value', value: operand };
     case 'value':
-    case 'operand':
-      return { kind: effect.kind, value: merged(family, effect.value, operand) };
+    case 'operand': {
+      let value = operand;
+      let onto: Written | undefined = effect;
+      for (
+        ;
+        onto !== undefined && onto.value.length <= Math.max(SHORT_BYTES, 2 * value.length);
+        onto = onto.onto
+      )
+        value = merged(family, onto.value, value);
+      return { kind: effect.kind, value, onto };
+    }
   }
 }
 
