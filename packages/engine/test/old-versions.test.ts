@@ -1,6 +1,6 @@
 /** Reads of keys that are written again and again: what they read does not grow with the versions. */
 import { type BlockCursor, MergingCursor } from '@clortho/sst';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
@@ -97,39 +97,60 @@ it('a scan of the past loads no block of rows that came later', async () => {
   }
 });
 
-it('a read of the past asks the file of History that ended next, however many ended later', async () => {
-  const [windows, keys, windowMs] = [40, 50, 1];
-  const backends = newBackends();
-  const options: OpenOptions = {
-    ...backends,
-    time: 'external',
-    compaction: 'manual',
-    tuning: { threads: 0, headFileBytes: 0, historyBucketMs: windowMs },
-  };
-  const timeOf = (window: number): number => 1000 * windowMs * (window + 1);
-  const put = (key: string, window: number) => ({ type: 'put', key, value: `${window}` }) as const;
-  await using writer = await open('memory:', options);
-  // Every file has a row that is as old as the store, and the later it ends, the lower its bound.
-  const lasting = Array.from({ length: windows }, (_, window) => `a${2 * windows - window}`);
-  for (let window = 0; window < windows; window += 1) {
-    const busy = Array.from({ length: keys }, (_, at) => `k${at}`);
-    const written = [...busy, ...(window === 0 ? lasting : [lasting[window] as string])];
-    await writer.write(
-      written.map((key) => put(key, window)),
-      { timestamp: timeOf(window) },
-    );
-  }
-  await writer.compact();
+describe('a read of the past, however many files of History ended later', () => {
+  const [WINDOWS, BORN] = [40, 10];
+  const timeOf = (window: number): number => 1000 * (window + 1);
 
-  for (let window = 0; window < windows; window += 1) {
-    const read = new Set<string>();
-    const objects = hookedObjects(backends.objects, (call, key) => {
-      if (call === 'get' && key.startsWith('sst/')) read.add(key);
-      return undefined;
-    });
-    await using store = await open('memory:', { ...options, objects, readOnly: true });
-    expect(text(await store.get('k7', { asOf: timeOf(window) }))).toBe(`${window}`);
-    // Current, that file, and one that is opened ahead.
-    expect(read.size).toBeLessThanOrEqual(3);
+  /** Returns a store in which `busy` was written in every window, and `late` from {@link BORN} on. */
+  async function withHistory(): Promise<OpenOptions & ReturnType<typeof newBackends>> {
+    const options = {
+      ...newBackends(),
+      time: 'external',
+      compaction: 'manual',
+      tuning: { threads: 0, headFileBytes: 0, historyBucketMs: 1 },
+    } as const;
+    await using writer = await open('memory:', options);
+    // Every file has a row that is as old as the store, and the later it ends, the lower its bound.
+    const lasting = Array.from({ length: WINDOWS }, (_, window) => `a${2 * WINDOWS - window}`);
+    for (let window = 0; window < WINDOWS; window += 1) {
+      const keys = window === 0 ? [...lasting] : [lasting[window] as string];
+      keys.push('busy', 'z', ...(window < BORN ? [] : ['late']));
+      await writer.write(
+        keys.map((key) => ({ type: 'put', key, value: `${window}` })),
+        { timestamp: timeOf(window) },
+      );
+    }
+    await writer.compact();
+    return options;
   }
+
+  it('opens Current, the one that ended next, and one ahead', async () => {
+    const options = await withHistory();
+    for (let window = 0; window < WINDOWS; window += 1) {
+      const read = new Set<string>();
+      const objects = hookedObjects(options.objects, (call, key) => {
+        if (call === 'get' && key.startsWith('sst/')) read.add(key);
+        return undefined;
+      });
+      await using store = await open('memory:', { ...options, objects });
+      expect(text(await store.get('busy', { asOf: timeOf(window) }))).toBe(`${window}`);
+      expect(read.size).toBeLessThanOrEqual(3);
+    }
+  });
+
+  it('ends with the first that has a later version of a key that had none yet', async () => {
+    const options = await withHistory();
+    // As far away as a bucket: of what is near, a read takes its own rows alone.
+    const objects = hookedObjects(options.objects, () => undefined);
+    await using store = await open('memory:', { ...options, objects, cacheBytes: 0 });
+    const requests = async (): Promise<number> => (await store.stats()).objects.gets;
+    // That opens all files.
+    await store.get('missing', { asOf: timeOf(0) });
+    for (let window = 0; window < WINDOWS; window += 1) {
+      const before = await requests();
+      const value = await store.get('late', { asOf: timeOf(window) });
+      expect(text(value)).toBe(window < BORN ? undefined : `${window}`);
+      expect((await requests()) - before).toBeLessThanOrEqual(window < BORN ? 2 : 3);
+    }
+  });
 });

@@ -56,6 +56,8 @@ export class Lookup {
   #key: Uint8Array = EMPTY_BYTES;
   /** What began later does not matter. */
   #latest = 0;
+  /** A later version began then: what ended later still does not matter. */
+  #endedBy: number = NEVER;
   #tier: readonly FileEntry[] = NO_FILES;
   #next = 0;
   /** The tier is sorted by lower bound: the search ends at the first one above the key. */
@@ -102,6 +104,7 @@ export class Lookup {
     }
     this.#target = target;
     this.#latest = Math.min(target.time.asOf, writtenUpTo);
+    this.#endedBy = NEVER;
     this.#key = key;
     this.#tier = target.files.delta;
     this.#next = 0;
@@ -206,9 +209,16 @@ export class Lookup {
       this.#step = BLOCKED;
       return BLOCKED;
     }
+    if (step === ROW && this.#tiersLeft === 0 && !this.#group.begun) this.#lookBack(cursor);
     cursor.release();
     this.#cursor = undefined;
     return END;
+  }
+
+  /** Of a key that had no value at the time, all later files of History may have versions. The seek has passed the first of these, if it is here. */
+  #lookBack(cursor: SstCursor): void {
+    if (cursor.block !== undefined && cursor.row > 0 && cursor.previous() === ROW && this.#isOnKey(cursor))
+      this.#endedBy = Math.min(this.#endedBy, cursor.timestamp);
   }
 
   #isOnKey(cursor: SstCursor): boolean {
@@ -255,6 +265,8 @@ export class Lookup {
   }
 
   #mayHold(file: FileEntry): boolean {
-    return file.rows > 0 && file.minTimestamp <= this.#latest && holdsKey(file, this.#key);
+    if (file.rows === 0 || file.minTimestamp > this.#latest || file.minEndTimestamp > this.#endedBy)
+      return false;
+    return holdsKey(file, this.#key);
   }
 }
