@@ -27,7 +27,7 @@ export interface CollectorDefinition<Statistic = unknown> {
   decode(bytes: Uint8Array): Statistic;
 }
 
-/** Decoded statistics of a file or block by collector name; a name is absent where nothing is known. */
+/** Decoded statistics of a file or block by collector name, which all readers share; a name is absent where nothing is known. */
 export type Statistics = Readonly<Record<string, unknown>>;
 
 /** Tells whether rows with these statistics may match; `false` skips the file or block. */

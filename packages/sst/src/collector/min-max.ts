@@ -43,7 +43,7 @@ export function minMax(name: string, column: Column): CollectorDefinition<MinMax
     },
     decode(bytes) {
       const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-      return { min: view.getFloat64(0, true), max: view.getFloat64(8, true) };
+      return Object.freeze({ min: view.getFloat64(0, true), max: view.getFloat64(8, true) });
     },
   };
 }

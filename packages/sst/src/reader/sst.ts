@@ -97,8 +97,6 @@ const keyHash: Hash64 = { low: 0, high: 0 };
 export class Sst {
   /** The facts of the file as its writer stated them; timestamps are 0 where the file stores none. */
   readonly summary: SstSummary;
-  /** File-level statistics of the collectors given, decoded. */
-  readonly statistics: Statistics;
   /** The memory that the open file holds besides blocks, in bytes; {@link rangeDeletes}, `get`, `peek` and `scan` add some 400 for each range delete. */
   readonly tailWeight: number;
   readonly #tail: Tail;
@@ -125,8 +123,12 @@ export class Sst {
     this.#blocks = new BlockReader(tail, bytes, cache, name, readAheadBytesMax);
     this.#statistics = new FileStatistics(collectors, collected, tail.index);
     this.summary = summaryOf(tail.properties, tailBytesOf(tail.footer), size);
-    this.statistics = this.#statistics.file;
     this.tailWeight = weightOf(tail);
+  }
+
+  /** File-level statistics of the collectors given, decoded. */
+  get statistics(): Statistics {
+    return this.#statistics.file;
   }
 
   /**

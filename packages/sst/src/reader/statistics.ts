@@ -3,6 +3,7 @@
  *
  * Invariants:
  * - What cannot be decoded (another version, empty, a decoder that throws) is absent, which matches everything.
+ * - Nothing is decoded until it is asked for: a decoder is the user's code, and a file may be opened in the middle of a lookup.
  */
 
 import type { BlockIndex } from '../block-index/block-index.ts';
@@ -12,10 +13,11 @@ import type { CollectedStatistics } from '../file/properties.ts';
 
 /** Decodes statistics on demand and remembers those of blocks. */
 export class FileStatistics {
-  readonly file: Statistics;
   readonly #index: BlockIndex;
   /** The definitions that are known here, and the column of each in the index. */
   readonly #columns: readonly (readonly [CollectorDefinition, number])[];
+  readonly #stored: readonly (readonly [CollectorDefinition, Uint8Array])[];
+  #file: Statistics | undefined;
   readonly #blocks: (Statistics | undefined)[] = [];
 
   /** Matches collectors by name and version. */
@@ -32,9 +34,15 @@ export class FileStatistics {
       file.push([definition, bytes]);
       columns.push([definition, column]);
     });
-    this.file = decodeStatistics(file);
+    this.#stored = file;
     this.#index = index;
     this.#columns = columns;
+  }
+
+  /** The statistics of the file. */
+  get file(): Statistics {
+    this.#file ??= decodeStatistics(this.#stored);
+    return this.#file;
   }
 
   /** Returns the statistics of a block. */

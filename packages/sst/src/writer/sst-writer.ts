@@ -13,7 +13,7 @@
  * - A row out of order is refused before it changes anything; the writer stays usable.
  * - A collector that throws ends the writer: its statistics would not be those of the rows.
  */
-import { ClorthoError, compareBytes, compareSlices, copyBytes } from '@clortho/base';
+import { ClorthoError, compareBytes, compareSlices, copyBytes, isBytes } from '@clortho/base';
 import { checkBytes } from '../arguments.ts';
 import type { EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Block } from '../block/block.ts';
@@ -311,7 +311,7 @@ export class SstWriter {
       collectors: collectors.map(({ name, version }, index) => ({
         name,
         version,
-        bytes: copyBytes((this.#collectors[index] as Collector).finishFile()),
+        bytes: statisticOf((this.#collectors[index] as Collector).finishFile()),
       })),
     };
     const sink = this.#sink;
@@ -431,7 +431,7 @@ export class SstWriter {
 
   #blockStatistics(): Uint8Array[] {
     try {
-      return this.#collectors.map((collector) => copyBytes(collector.finishBlock()));
+      return this.#collectors.map((collector) => statisticOf(collector.finishBlock()));
     } catch (error) {
       this.#fail(error);
     }
@@ -550,4 +550,10 @@ function tooLong(keyBytes: number, valueBytes: number): ClorthoError {
 
 function finishedError(): ClorthoError {
   return new ClorthoError('CLORTHO_CLOSED', 'the file is finished, or one of its collectors has failed');
+}
+
+/** Returns a copy of what a collector has come to. Other numbers than bytes would be cut, and rule out rows that match. */
+function statisticOf(bytes: Uint8Array): Uint8Array {
+  if (isBytes(bytes)) return copyBytes(bytes);
+  throw new ClorthoError('CLORTHO_INVALID', `a collector returns a Uint8Array: found=${typeof bytes}`);
 }

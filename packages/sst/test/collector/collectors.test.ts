@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { bloom, type ValueSet } from '../../src/collector/bloom.ts';
 import type { CollectorDefinition } from '../../src/collector/collector.ts';
 import { type Counts, countBy } from '../../src/collector/count-by.ts';
@@ -209,5 +209,28 @@ describe('statistics that the opener cannot read', () => {
     expect(sst.statistics).toEqual({});
     expect(sst.blockTable()[0]?.statistics).toEqual({});
     expect(sst.summary.statistics['x']).toHaveLength(16);
+  });
+});
+
+describe('the code of a user', () => {
+  const size = minMax('size', { type: 'uint8', offset: 0 });
+
+  it.each(['finishBlock', 'finishFile'])('returns bytes from %s, and no other numbers', (name) => {
+    const create = () => ({ ...size.create(), [name]: () => Float64Array.of(1000) });
+    expect(() => fileOf([Uint8Array.of(5)], [{ ...size, create }])).toThrow(
+      'a collector returns a Uint8Array',
+    );
+  });
+
+  it('is not run to open a file, nor to find a key', () => {
+    const decode = vi.fn(size.decode);
+    const sst = fileOf([Uint8Array.of(5)], [{ ...size, decode }]);
+    sst.cursor().seek(text.encode('000000'));
+    expect(decode).not.toHaveBeenCalled();
+    expect(sst.statistics).toEqual({ size: { min: 5, max: 5 } });
+  });
+
+  it('cannot change the bounds that others will be shown', () => {
+    expect(fileOf([Uint8Array.of(5)], [size]).statistics['size']).toSatisfy(Object.isFrozen);
   });
 });
