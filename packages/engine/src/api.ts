@@ -109,7 +109,7 @@ export interface ScanRow {
 
 /** Skips files and blocks by their statistics. */
 export interface Prune {
-  /** Tells whether a file or block with these statistics may hold rows of interest: only `false` skips it. */
+  /** Tells whether a file or block with these statistics may hold rows of interest: only `false` skips it. Other scans are shown the same statistics: do not change them. */
   readonly mayMatch: MayMatch;
   /** Decides for each row; called with every row that was read, which it must not write to. */
   readonly where: (row: ScanRow) => boolean;

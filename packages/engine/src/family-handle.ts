@@ -12,7 +12,7 @@ import type {
   WriteOptions,
   WriteResult,
 } from './api.ts';
-import { copyOptions, type OptionsKind } from './input/known-options.ts';
+import { copyOptions, isRecord, type OptionsKind } from './input/known-options.ts';
 import type { NOT_RESIDENT } from './read/run-lookup.ts';
 import type { Scan } from './read/scan.ts';
 import type { Store } from './store.ts';
@@ -80,6 +80,8 @@ export class FamilyHandle {
   }
 
   #withFamily<T extends object>(options: T, kind: OptionsKind): T & { readonly family: string } {
+    // The store refuses it.
+    if (!isRecord(options)) return options as never;
     const copy = copyOptions(options, kind) as T & { family: string };
     copy.family = this.name;
     return copy;

@@ -54,7 +54,7 @@ import { finishesWithin } from './finishes-within.ts';
 import { parseBatch } from './input/batch.ts';
 import { BatchMemory } from './input/batch-memory.ts';
 import { owned, ownedKeyBytes } from './input/bytes.ts';
-import { checkNames } from './input/known-options.ts';
+import { checkFunction, checkListener, checkNames } from './input/known-options.ts';
 import { keyIntervalOf, ownedHistory, ownedRange, ownedScan } from './input/range.ts';
 import { commitTimestampOf, ownedTime } from './input/time.ts';
 import { GarbageCollector, type GcResult } from './maintenance/collect-garbage.ts';
@@ -66,7 +66,7 @@ import type { Metrics } from './metrics/metrics.ts';
 import { ObservedReader } from './metrics/observed-reader.ts';
 import { observedTransaction, observedWrite } from './metrics/observed-write.ts';
 import type { Backends } from './open/backends.ts';
-import { checkFamilyOptions } from './open/check-options.ts';
+import { checkFamilyName, checkFamilyOptions } from './open/check-options.ts';
 import { ownedFamilyOptions } from './open/owned-options.ts';
 import type { FamilyOptions, OpenOptions } from './options.ts';
 import { KnownFolds } from './read/known-folds.ts';
@@ -301,6 +301,7 @@ export class Store {
     options: TransactOptions = {},
   ): Promise<TransactResult<T>> {
     this.#checkWritable();
+    checkFunction(work, 'work');
     checkNames(options, 'transact');
     const { manifest, metrics, keeper, catalog } = this.#parts;
     const context = {
@@ -366,6 +367,7 @@ export class Store {
   async warm(options: WarmOptions = {}): Promise<WarmResult> {
     this.#check();
     checkNames(options, 'warm');
+    checkListener(options.onProgress, 'onProgress');
     const family = this.#parts.catalog.byName(options.family);
     const { source, clock } = this.#readerContext;
     const context = { source, clock, tables: this.#tables, files: this.#files };
@@ -388,6 +390,7 @@ export class Store {
    */
   async snapshot(options: CallOptions = {}): Promise<Snapshot> {
     this.#check();
+    checkNames(options, 'call');
     return this.#untilClosed(options.signal, async (signal) => {
       const taken = this.#takeAnySnapshot(signal);
       try {
@@ -428,12 +431,14 @@ export class Store {
   /** Returns a handle whose calls mean this family. @throws {ClorthoError} `CLORTHO_INVALID` if there is none. */
   family(name: string): FamilyHandle {
     this.#check();
+    checkFamilyName(name);
     return new FamilyHandle(this, this.#parts.catalog.byName(name).record.name);
   }
 
   /** Creates a family, or returns the existing one if the options do not contradict it. */
   async createFamily(name: string, options: FamilyOptions = {}): Promise<FamilyHandle> {
     this.#checkWritable();
+    checkFamilyName(name);
     checkFamilyOptions(options);
     const family = await this.#parts.catalog.create(name, ownedFamilyOptions(options));
     return new FamilyHandle(this, family.record.name);
@@ -499,12 +504,13 @@ export class Store {
   }
 
   /** Returns the tree, the caches and the requests made since the store was opened. Costs no request unless asked to. */
-  async stats({ listPins = false }: StatsOptions = {}): Promise<StoreStats> {
+  async stats(options: StatsOptions = {}): Promise<StoreStats> {
     this.#check();
+    checkNames(options, 'stats');
     const { keeper, catalog, manifest, metrics, record, before } = this.#parts;
     const committed = this.#committer.committedBytes;
     const put = manifest.objects.counters.bytesPut - before.objects.bytesPut + this.#heads.carriedBytes;
-    const pins = listPins ? await this.#held.list() : this.#held.known;
+    const pins = options.listPins ? await this.#held.list() : this.#held.known;
     return {
       name: this.name,
       id: record.id,
@@ -535,6 +541,8 @@ export class Store {
    */
   async verify(options: VerifyOptions = {}): Promise<VerifyReport> {
     this.#check();
+    checkNames(options, 'verify');
+    checkListener(options.onProgress, 'onProgress');
     const { manifest, keeper, catalog, record } = this.#parts;
     // What is verified is the object store, not what this process keeps of it.
     const tables = this.#tablesOver(new StoredFiles({ objects: manifest.objects, store: record.id }));

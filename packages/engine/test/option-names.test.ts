@@ -24,6 +24,9 @@ describe('a misspelt option', () => {
     asOf: (store) => store.transact((tx) => tx.get('k', { asOf: 5 } as never)),
     reversed: (store) => store.transact((tx) => void tx.scan({ reversed: true } as never)),
     timestamp: (store) => store.transact((tx) => tx.put('k', 'v', { timestamp: 5 } as never)),
+    asOF: (store) => store.snapshot({ asOF: 5 } as never),
+    pins: (store) => store.stats({ pins: true } as never),
+    family: (store) => store.verify({ family: 'f' } as never),
     ttl: (store) => store.createFamily('f', { ttl: 1000 } as never),
     retainms: (store) => store.createFamily('f', { kind: 'log', log: { retainms: 1000 } } as never),
     keepms: (store) => store.createFamily('f', { retention: { keepms: 1000 } } as never),
@@ -103,6 +106,52 @@ it('so are those of a write, which fails by its promise', async () => {
   await using store = await open('memory:', quiet);
   for (const written of [store.put('k', 'v', null as never), store.del('k', null as never)])
     expect(await codeOf(() => written)).toBe('CLORTHO_INVALID');
+});
+
+it('a time in the place of options is not taken for none, by a family either', async () => {
+  await using store = await open('memory:', quiet);
+  for (const reader of [store, store.family('default')])
+    for (const options of [5, new Date(), [], new Map([['asOf', 5]]), AbortSignal.abort(), null]) {
+      expect(await codeOf(() => reader.get('k', options as never))).toBe('CLORTHO_INVALID');
+      expect(await codeOf(async () => reader.scan(options as never))).toBe('CLORTHO_INVALID');
+      expect(await codeOf(() => reader.put('k', 'v', options as never))).toBe('CLORTHO_INVALID');
+    }
+});
+
+it('atLeast is a token, also one that has travelled as JSON, and not what else a write returns', async () => {
+  await using store = await open('memory:', quiet);
+  const writing = store.put('k', 'v');
+  const written = await writing;
+  expect(text(await store.get('k', { atLeast: JSON.parse(JSON.stringify(written.token)) }))).toBe('v');
+  for (const wrong of [written.timestamp, written, writing, new Date(), true, '', null, [1], { 0: 'x' }]) {
+    const options = { atLeast: wrong as never };
+    expect(await codeOf(() => store.get('k', options))).toBe('CLORTHO_INVALID');
+    expect(await codeOf(() => store.getMany(['k'], options))).toBe('CLORTHO_INVALID');
+    expect(await codeOf(async () => store.scan(options))).toBe('CLORTHO_INVALID');
+    expect(await codeOf(async () => store.history('k', options))).toBe('CLORTHO_INVALID');
+  }
+});
+
+it('names are text, listeners are functions, and a check answers at once', async () => {
+  const merge = {
+    name: 'last',
+    version: 1,
+    merge: (_: unknown, newer: Uint8Array) => newer,
+    check: async () => {},
+  };
+  await using store = await open('memory:', { ...quiet, families: { late: { merge } } });
+  const calls = [
+    async () => store.family(undefined as never),
+    () => store.createFamily(undefined as never),
+    () => store.createFamily('f', { statistics: { type: 'minMax' } as never }),
+    () => store.transact(null as never),
+    () => store.warm({ onProgress: 5 as never }),
+    () => store.verify({ onProgress: 5 as never }),
+    () => open('memory:', { onEvent: 5 as never }),
+    () => store.put('k', 'v', { family: 'late' }),
+    () => store.family('late').merge('k', 'v'),
+  ];
+  for (const call of calls) expect(await codeOf(call)).toBe('CLORTHO_INVALID');
 });
 
 it('keys are an array', async () => {

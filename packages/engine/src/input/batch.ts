@@ -106,7 +106,7 @@ class BatchParser implements ParsedBatch {
         const key = keyBytes(operation.key);
         const value = valueBytes(operation.value);
         const target = this.#target(family, key.length + value.length);
-        target.family.operator?.check?.(value);
+        checkValue(target.family.operator, value);
         target.push(PUT, key, value);
         this.#expect(target.family, key, operation);
         return;
@@ -115,7 +115,7 @@ class BatchParser implements ParsedBatch {
         const key = keyBytes(operation.key);
         const value = valueBytes(operation.value);
         const target = this.#target(family, key.length + value.length);
-        requireOperator(target.family).check?.(value);
+        checkValue(requireOperator(target.family), value);
         target.push(MERGE, key, value);
         refuseCondition(operation);
         return;
@@ -189,6 +189,15 @@ function refuseCondition(operation: Operation): void {
   const { ifAbsent, ifVersion } = operation as PutCondition;
   if (ifAbsent !== undefined || ifVersion !== undefined)
     throw new ClorthoError('CLORTHO_INVALID', 'only a put has a condition: write a transaction instead');
+}
+
+/** Throws what the operator does of a value; a promise would tell that when the value is written. */
+function checkValue(operator: MergeOperator | undefined, value: Uint8Array): void {
+  if ((operator?.check?.(value) as unknown) instanceof Promise)
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `a check throws at once, not by a promise: operator=${operator?.name}`,
+    );
 }
 
 function requireOperator(family: Family): MergeOperator {

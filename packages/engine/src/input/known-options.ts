@@ -28,12 +28,14 @@ import type {
   RetentionOptions,
   Tuning,
 } from '../options.ts';
+import type { StatsOptions } from '../stats.ts';
 import type { TransactOptions } from '../transaction/run-transaction.ts';
 import type {
   TransactionReadOptions,
   TransactionScanOptions,
   TransactionWriteOptions,
 } from '../transaction/transaction.ts';
+import type { VerifyOptions } from '../verify/verify-report.ts';
 
 /** Every name of `T`, and no other: the compiler checks both. */
 function namesOf<T>(names: { readonly [Name in keyof Required<T>]: true }): ReadonlySet<string> {
@@ -58,6 +60,8 @@ export type OptionsKind =
   | 'history'
   | 'warm'
   | 'call'
+  | 'stats'
+  | 'verify'
   | 'write'
   | 'put'
   | 'del'
@@ -93,6 +97,8 @@ const KNOWN: Readonly<Record<OptionsKind, ReadonlySet<string>>> = {
   history: namesOf<HistoryOptions>({ family: true, from: true, to: true, atLeast: true, signal: true }),
   warm: namesOf<WarmOptions>({ ...range, family: true, onProgress: true, signal: true }),
   call: namesOf<CallOptions>({ signal: true }),
+  stats: namesOf<StatsOptions>({ listPins: true }),
+  verify: namesOf<VerifyOptions>({ onProgress: true, signal: true }),
   write: namesOf<WriteOptions>(write),
   put: namesOf<PutOptions>({ ...write, family: true, ifAbsent: true, ifVersion: true }),
   del: namesOf<DelOptions>({ ...write, family: true }),
@@ -183,11 +189,28 @@ const OPEN_ENDED: ReadonlySet<OptionsKind> = new Set<OptionsKind>(['open', 'oper
  * @throws {ClorthoError} `CLORTHO_INVALID`.
  */
 export function checkNames(options: object, kind: OptionsKind): void {
-  if (typeof options !== 'object' || options === null)
+  if (!isRecord(options))
     throw new ClorthoError('CLORTHO_INVALID', `the ${kind} options are an object: found=${String(options)}`);
   for (const name in options) if (!KNOWN[kind].has(name)) refuse(name, kind);
   const { signal } = options as CallOptions;
   if (signal !== undefined && KNOWN[kind].has('signal')) checkSignal(signal);
+}
+
+/** Tells whether something is an object that names what it has: a `Date`, a `Map` or a promise in the place of options would say nothing. */
+export function isRecord(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return Object.prototype.toString.call(value) === '[object Object]' || Object.keys(value).length > 0;
+}
+
+/** Throws `CLORTHO_INVALID` if a listener is given and is no function: that would show only when there is something to tell. */
+export function checkListener(listener: unknown, name: string): void {
+  if (listener !== undefined) checkFunction(listener, name);
+}
+
+/** Throws `CLORTHO_INVALID` if something is no function. */
+export function checkFunction(value: unknown, name: string): void {
+  if (typeof value !== 'function')
+    throw new ClorthoError('CLORTHO_INVALID', `expected a function: ${name}=${String(value)}`);
 }
 
 /** Returns `{ ...options }`, and with them those that they inherit, as from the getters of a class. */
@@ -207,8 +230,11 @@ export function copyOptions<T extends object>(options: T, kind: OptionsKind): T 
  * @throws {ClorthoError} `CLORTHO_INVALID`.
  */
 export function checkReadNames(options: ReadOptions): void {
-  let isUsual = typeof options === 'object' && options !== null;
-  for (const name in options) isUsual &&= name === 'asOf' || name === 'family' || name === 'signal';
+  let isUsual = false;
+  for (const name in options) {
+    isUsual = name === 'asOf' || name === 'family' || name === 'signal';
+    if (!isUsual) break;
+  }
   if (!isUsual) checkNames(options, 'read');
   else if (options.signal !== undefined) checkSignal(options.signal);
 }
@@ -219,9 +245,11 @@ export function checkReadNames(options: ReadOptions): void {
  * @throws {ClorthoError} `CLORTHO_INVALID`.
  */
 export function checkScanNames(options: ScanOptions): void {
-  let isUsual = typeof options === 'object' && options !== null;
-  for (const name in options)
-    isUsual &&= name === 'gte' || name === 'lt' || name === 'prefix' || name === 'limit';
+  let isUsual = false;
+  for (const name in options) {
+    isUsual = name === 'gte' || name === 'lt' || name === 'prefix' || name === 'limit';
+    if (!isUsual) break;
+  }
   if (!isUsual) checkNames(options, 'scan');
 }
 

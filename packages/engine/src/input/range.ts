@@ -2,7 +2,7 @@
 import { ClorthoError, intervalOf, type KeyInterval } from '@clortho/base';
 import type { Bytes, ChunkOptions, HistoryOptions, KeyRange, Prune, ScanOptions } from '../api.ts';
 import { keyBytes, owned } from './bytes.ts';
-import { checkNames, checkScanNames, copyOptions } from './known-options.ts';
+import { checkFunction, checkNames, checkScanNames, copyOptions, isRecord } from './known-options.ts';
 import { ownedTime } from './time.ts';
 
 /**
@@ -96,18 +96,30 @@ export function ownedHistory(options: HistoryOptions): HistoryOptions {
   };
 }
 
-/** Returns how new a view has to be, for a call that looks at that only later. */
+/**
+ * Returns how new a view has to be, for a call that looks at that only later.
+ *
+ * @throws {ClorthoError} `CLORTHO_INVALID` if it is no token: a timestamp in its place would name no shard, and any view would do.
+ */
 export function ownedToken(token: ScanOptions['atLeast']): ScanOptions['atLeast'] {
-  return typeof token === 'object' && token !== null ? { ...token } : token;
+  if (token === undefined || token === 'latest') return token;
+  const copy = { ...token };
+  const isVersion = ([shard, version]: [string, number]): boolean =>
+    /^\d+$/.test(shard) && Number.isSafeInteger(version);
+  if (isRecord(token) && !Array.isArray(token) && Object.entries(copy).every(isVersion)) return copy;
+  throw new ClorthoError(
+    'CLORTHO_INVALID',
+    `atLeast is 'latest' or the token of a commit: found=${typeof token}`,
+  );
 }
 
 /** Returns the functions that a predicate has now, as its methods: it may have a state of its own. */
 function ownedPrune(prune: Prune): Prune {
   checkNames(prune, 'prune');
   const bound = <Name extends keyof Prune>(name: Name): Prune[Name] => {
-    const method: unknown = prune[name];
-    if (typeof method === 'function') return method.bind(prune);
-    throw new ClorthoError('CLORTHO_INVALID', `expected a function: prune.${name}=${String(method)}`);
+    const method = prune[name];
+    checkFunction(method, `prune.${name}`);
+    return method?.bind(prune) as Prune[Name];
   };
   return {
     mayMatch: bound('mayMatch'),

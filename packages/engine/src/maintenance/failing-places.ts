@@ -59,7 +59,8 @@ export class FailingPlaces {
     const delayMs = Math.min(DELAY_MS * 2 ** (failures - 1), DELAY_MS_MAX);
     const now = this.#clock.monotonic();
     const error = isError(cause) ? cause.message : String(cause);
-    const failing: FailingPlace = { shard, family: family.record.name, failures, error };
+    // Users are shown it.
+    const failing: FailingPlace = Object.freeze({ shard, family: family.record.name, failures, error });
     this.#failures.set(key, {
       place: { shard, family },
       failing,

@@ -56,7 +56,9 @@ export class Metrics {
 
   /** Returns what the latencies come to. */
   get latencies(): LatencyStats {
-    const summaries = KINDS.map((kind) => [kind, this.#histograms.get(kind)?.summary() ?? NOTHING] as const);
+    const summaries = KINDS.map(
+      (kind) => [kind, this.#histograms.get(kind)?.summary() ?? { ...NOTHING }] as const,
+    );
     return Object.fromEntries(summaries) as LatencyStats;
   }
 }

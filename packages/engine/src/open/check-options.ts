@@ -1,7 +1,7 @@
 /** Options that make no sense are refused before anything is opened: some would keep a thread busy for ever. */
 import { ClorthoError } from '@clortho/base';
 import { VALUE_BYTES_MAX } from '@clortho/sst';
-import { checkNames, copyOptions } from '../input/known-options.ts';
+import { checkListener, checkNames, copyOptions } from '../input/known-options.ts';
 import type { AwsOptions, FamilyOptions, OpenOptions, Tuning } from '../options.ts';
 
 /** Of these there must be some; of all others none may mean something. */
@@ -23,6 +23,7 @@ const CHOICES: { readonly [Name in 'create' | 'compaction' | 'readOnly']: readon
 /** Throws `CLORTHO_INVALID` if an option is not known, or a size, a count, a time or a choice is none. */
 export function checkOptions(options: OpenOptions): void {
   checkNames(options, 'open');
+  checkListener(options.onEvent, 'onEvent');
   const { tuning } = options;
   if (tuning !== undefined) checkNames(tuning, 'tuning');
   for (const name of ['aws', 'diskCache'] as const) {
@@ -51,6 +52,12 @@ export function checkOptions(options: OpenOptions): void {
   }
 }
 
+/** Throws `CLORTHO_INVALID` if a name is no text: one that is missing by mistake would mean the default family. */
+export function checkFamilyName(name: string): void {
+  if (typeof name !== 'string')
+    throw new ClorthoError('CLORTHO_INVALID', `the name of a family is a string: found=${typeof name}`);
+}
+
 /** Throws `CLORTHO_INVALID` if an option of a family is not known: what a family is created with, it keeps. */
 export function checkFamilyOptions(options: FamilyOptions): void {
   checkNames(options, 'family');
@@ -58,6 +65,8 @@ export function checkFamilyOptions(options: FamilyOptions): void {
     const own = options[name];
     if (own !== undefined) checkNames(own, name);
   }
+  if (options.statistics !== undefined && !Array.isArray(options.statistics))
+    throw new ClorthoError('CLORTHO_INVALID', `statistics are an array: found=${typeof options.statistics}`);
 }
 
 function checkBlockBytes(bytes: number): void {
