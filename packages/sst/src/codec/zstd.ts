@@ -1,6 +1,7 @@
 /** Codec 3: zstd, where node:zlib has it (Node 22.15, 23.8 and later). */
 import * as zlib from 'node:zlib';
 import type { Codec } from './codec.ts';
+import { inOwnMemory } from './own-memory.ts';
 
 interface ZstdFunctions {
   zstdCompressSync(raw: Uint8Array): Uint8Array;
@@ -18,10 +19,10 @@ function create({ zstdCompressSync, zstdDecompressSync }: Partial<ZstdFunctions>
     // A block of one repeated byte: nothing better than the bound of all blocks.
     expansionMax: Number.POSITIVE_INFINITY,
     compress: (raw) => zstdCompressSync(raw),
-    decompress: (stored, rawBytes) => {
+    decompress: (stored, rawBytes, passing) => {
       const raw = zstdDecompressSync(stored, { maxOutputLength: Math.max(1, rawBytes) });
       if (raw.length !== rawBytes) throw new Error('zstd frame has another size');
-      return new Uint8Array(raw.buffer, raw.byteOffset, rawBytes);
+      return inOwnMemory(raw, passing);
     },
   };
 }

@@ -21,6 +21,14 @@ describe('the codecs', () => {
     expect(() => codec.decompress(stored, raw.length + 1)).toThrow();
   });
 
+  it.each(codecNames.filter((name) => name !== 'none'))('%s returns no part of a pool', (name) => {
+    const codec = codecByName(name);
+    for (const bytes of [100, 3000, 10_000, 30_000]) {
+      const stored = codec.compress(new Uint8Array(bytes)).slice();
+      expect(codec.decompress(stored, bytes).buffer.byteLength).toBeLessThan(1.25 * bytes);
+    }
+  });
+
   it('that do not exist are refused', () => {
     expect(() => codecByName('brotli' as never)).toThrow(
       expect.objectContaining({ code: 'CLORTHO_UNSUPPORTED' }),
