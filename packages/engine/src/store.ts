@@ -209,6 +209,7 @@ export class Store {
             ? keeper.atLeast(atLeast, signal)
             : this.#refreshFamilies(signal).then(() => keeper.atLeast(atLeast, signal)),
         close: (timestamp, read, signal) => this.#times.close(timestamp, read, signal),
+        leave: (view) => forgetDropped(this.#tables, view, keeper.view),
         replace: async (lost) => {
           const view = await keeper.refresh();
           if (!isLive(view, lost.file)) return view;

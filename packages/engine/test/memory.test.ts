@@ -131,3 +131,33 @@ it('files that went with the split of their shard leave the caches', async () =>
   await writer.truncateHistory(timestamp);
   expect(await held()).toEqual([0, 0]);
 });
+
+it.each(['to its end', 'half way'])(
+  'a scan that merges overtake leaves nothing of their inputs: %s',
+  async (how) => {
+    const tuning = { threads: 0, blockBytes: 1000, fileBytes: 100_000 };
+    const options = { ...newBackends(), compaction: 'manual', refreshMs: 1e9, tuning } as const;
+    await using writer = await open('memory:', options);
+    const keys = Array.from({ length: 1000 }, (_, row) => `k${1000 + row}`);
+    await writer.write(keys.map((key, row) => ({ type: 'put', key, value: noise(row, 500) })));
+    await writer.compact();
+    await using reader = await open('memory:', options);
+    let rows = 0;
+    for await (const _ of reader.scan()) {
+      rows += 1;
+      if (rows === 500 && how === 'half way') break;
+      if (rows > 1) continue;
+      await writer.write([{ type: 'deleteRange', start: 'a', end: 'z' }]);
+      await writer.compact();
+      await reader.get('absent', { atLeast: 'latest' });
+    }
+    const { blockCache, openFiles } = await reader.stats();
+    expect([rows, blockCache.bytes, openFiles.entries]).toEqual([how === 'half way' ? 500 : 1000, 0, 0]);
+  },
+);
+
+it('the largest cache that can be asked for takes what it needs', async () => {
+  await using store = await open('memory:', { cacheBytes: Number.MAX_SAFE_INTEGER });
+  await store.put('k', 'v');
+  expect(await store.get('absent')).toBeUndefined();
+});

@@ -36,6 +36,8 @@ const NO_CHAIN = 0;
 const VALUE_BYTES_MAX = 4096;
 /** For so many bytes of rows it is remembered of one key that it was missed, in 4 bytes. */
 const BYTES_PER_MISSED = 128;
+/** So many go with the largest cache of rows that there is. */
+const MISSED_MAX = 2 ** 23;
 /** The part of the budget for filters of what was written. */
 const WRITTEN_FRACTION = 1 / 32;
 
@@ -78,7 +80,8 @@ export class KnownRows {
     this.#tables = tables;
     this.#rows = new RowCache({ bytesMax });
     this.#written = new RecentKeys(bytesMax * WRITTEN_FRACTION);
-    this.#missedMax = 2 ** Math.floor(Math.log2(Math.max(1, bytesMax / BYTES_PER_MISSED)));
+    this.#missedMax =
+      2 ** Math.floor(Math.log2(Math.min(MISSED_MAX, Math.max(1, bytesMax / BYTES_PER_MISSED))));
   }
 
   /** The counters of the cache; a hit is an answer. */

@@ -52,6 +52,8 @@ const GROWTH = 4;
 const CHUNK_ROWS = 1024;
 /** How long a scan that is left waits for what is being loaded for it. */
 const LEAVE_MS = 100;
+/** What a scan of fewer blocks leaves in the caches is not worth a comparison of two views. */
+const LONG_BLOCKS_MIN = 32;
 
 /** What a scan stands on. */
 export interface RangeScanContext {
@@ -164,7 +166,7 @@ export class RangeScan {
     this.#rows.clear();
     this.#matching?.clear();
     if (this.#loading !== undefined) return this.#closeAfter(this.#loading);
-    this.#leaveShard();
+    this.#leaveView();
     return undefined;
   }
 
@@ -179,7 +181,7 @@ export class RangeScan {
       // What it came to matters to nobody any more.
       await loading.catch(() => undefined);
       this.#loading = undefined;
-      this.#leaveShard();
+      this.#leaveView();
     };
     await finishesWithin(this.#context.clock, LEAVE_MS, leave());
   }
@@ -211,7 +213,7 @@ export class RangeScan {
     this.#loading = undefined;
     this.#rows.clear();
     this.#matching?.clear();
-    this.#leaveShard();
+    this.#leaveView();
     this.#done = 0;
     if (this.#beginningsLeft > 0 && isClorthoError(error, 'CLORTHO_HISTORY_TRUNCATED')) {
       this.#beginningsLeft -= 1;
@@ -361,6 +363,11 @@ export class RangeScan {
     this.#shard.close();
     this.#shard = undefined;
     this.#done += 1;
+  }
+
+  #leaveView(): void {
+    this.#leaveShard();
+    if (this.#report.blocksRead >= LONG_BLOCKS_MIN) this.#context.source.leave?.(this.#view);
   }
 
   #positionAt(index: number): number {

@@ -3,7 +3,7 @@
  *
  * Invariants:
  * - A file has one number for as long as this process knows it; its blocks are cached under that number and those behind it.
- * - No number is given twice, since a read of an older view may still use it. A file takes as many as it has blocks, so they never run out.
+ * - No number is given to two files, since a read of an older view may still use it. A file takes as many as it has blocks, so they never run out.
  * - What is damaged is `CLORTHO_CORRUPT` naming the object; what is gone, or too short, is `stored-files.ts`'s to tell.
  */
 
@@ -47,6 +47,8 @@ export class Tables {
   readonly #blocks: BlockCache<Block>;
   readonly #open: BlockCache<OpenFile>;
   readonly #numbers = new Map<string, number>();
+  /** Those of files that were forgotten, for as long as a view has them: its reads may go on to cache blocks there. */
+  readonly #former = new WeakMap<FileEntry, number>();
   #nextNumber = 0;
   /** The ids of the files that are being opened, and what they will weigh. */
   readonly #opening = new Set<string>();
@@ -251,12 +253,14 @@ export class Tables {
     if (block !== undefined) this.index.offer(id, block);
   }
 
-  /** Forgets files that no view will ask for again. */
+  /** Forgets files that no new view will ask for; again, if an old one has. */
   forget(files: readonly FileEntry[]): void {
     this.#context.files.forget(files);
-    for (const { id, blocks } of files) {
-      const number = this.#numbers.get(id);
+    for (const file of files) {
+      const { id, blocks } = file;
+      const number = this.#numbers.get(id) ?? this.#former.get(file);
       if (number === undefined) continue;
+      this.#former.set(file, number);
       this.#numbers.delete(id);
       this.#givenUp.delete(id);
       this.#resident(number)?.forget();
@@ -312,12 +316,13 @@ export class Tables {
     return this.#open.has(number) ? this.#open.get(number) : undefined;
   }
 
-  #numberOf({ id, blocks }: FileEntry): number {
-    const known = this.#numbers.get(id);
-    if (known !== undefined) return known;
-    const number = this.#nextNumber;
-    this.#nextNumber += Math.max(1, blocks);
-    this.#numbers.set(id, number);
+  #numberOf(file: FileEntry): number {
+    let number = this.#numbers.get(file.id) ?? this.#former.get(file);
+    if (number === undefined) {
+      number = this.#nextNumber;
+      this.#nextNumber += Math.max(1, file.blocks);
+    }
+    this.#numbers.set(file.id, number);
     return number;
   }
 
