@@ -47,7 +47,7 @@ import type { Catalog } from './catalog/catalog.ts';
 import type { StoreRecord } from './catalog/record.ts';
 import { BackPressure } from './commit/back-pressure.ts';
 import { type CommitRequest, Committer } from './commit/committer.ts';
-import { conditionOf } from './commit/condition.ts';
+import { conditionOf, readEarly } from './commit/condition.ts';
 import { HeadRoom } from './commit/head-room.ts';
 import { FamilyHandle } from './family-handle.ts';
 import { finishesWithin } from './finishes-within.ts';
@@ -87,6 +87,7 @@ import type { VerifyOptions, VerifyReport } from './verify/verify-report.ts';
 import { verifyStore } from './verify/verify-store.ts';
 import { forgetDropped } from './view/forget-dropped.ts';
 import { Refresher } from './view/refresher.ts';
+import { ScannedViews } from './view/scanned-views.ts';
 import { type StoreView } from './view/store-view.ts';
 import { StoredFiles } from './view/stored-files.ts';
 import { Tables } from './view/tables.ts';
@@ -209,7 +210,7 @@ export class Store {
             ? keeper.atLeast(atLeast, signal)
             : this.#refreshFamilies(signal).then(() => keeper.atLeast(atLeast, signal)),
         close: (timestamp, read, signal) => this.#times.close(timestamp, read, signal),
-        leave: (view) => forgetDropped(this.#tables, view, keeper.view),
+        scanned: new ScannedViews(this.#tables, () => keeper.view),
         replace: async (lost) => {
           const view = await keeper.refresh();
           if (!isLive(view, lost.file)) return view;
@@ -635,6 +636,8 @@ export class Store {
     const batch = parseBatch(operations, (name) => catalog.byName(name), this.#batchMemory);
     const readerOf = (time: number): Reader => readerAt(this.#readerContext, time);
     const condition = conditionOf(batch.expectations, readerOf, keeper, options.signal);
+    if (condition !== undefined && this.#committer.queued.bytes > 0 && this.#tables.mayLoadEarly)
+      readEarly(batch.expectations, readerOf(0), keeper.view, options.signal);
     return { batch, timestamp: named, condition, signal: options.signal };
   }
 

@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
 import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
 import { hookedObjects, newBackends, newGate, objectKeys } from './support/backends.ts';
+import { inRounds, sumOf } from './support/rounds.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
 import { countTurns } from './support/turns.ts';
 
@@ -34,22 +35,9 @@ beforeAll(async () => {
 describe('a first get', () => {
   /** Returns a reader whose requests for files are answered in rounds, and how many each round had. */
   async function newReader(more: OpenOptions = {}, failing?: number) {
-    const rounds: number[] = [];
-    let round: Promise<void> | undefined;
-    let requests = 0;
-    const objects = hookedObjects(backends.objects, async (_, key) => {
-      if (!key.startsWith('sst/')) return;
-      if (round === undefined) rounds.push(0);
-      round ??= systemClock.sleep(5).then(() => (round = undefined));
-      rounds.push((rounds.pop() as number) + 1);
-      requests += 1;
-      const fails = requests === failing;
-      await round;
-      if (fails) throw new Error('refused');
-    });
+    const { objects, rounds } = inRounds(backends.objects, failing);
     return { rounds, store: await open('memory:', { ...options, objects, ...more }) };
   }
-  const sumOf = (rounds: number[]): number => rounds.reduce((sum, requests) => sum + requests, 0);
 
   it.each([0, 1, 11, 200])(
     'of a key %i runs deep waits seldom, and asks at most twice as often',

@@ -8,6 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { open } from '../src/index.ts';
 import { BatchMemory } from '../src/input/batch-memory.ts';
 import { OpenFile } from '../src/view/open-file.ts';
+import { rowsOf } from './support/answers.ts';
 import { newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 
@@ -155,6 +156,30 @@ it.each(['to its end', 'half way'])(
     expect([rows, blockCache.bytes, openFiles.entries]).toEqual([how === 'half way' ? 500 : 1000, 0, 0]);
   },
 );
+
+it('… until the last one that reads them has ended, on whatever view it began', async () => {
+  const tuning = { threads: 0, blockBytes: 1000 };
+  const options = { ...newBackends(), compaction: 'manual', refreshMs: 1e9, tuning } as const;
+  await using writer = await open('memory:', options);
+  await writer.write(
+    Array.from({ length: 500 }, (_, row) => ({ type: 'put', key: `k${row}`, value: noise(row, 500) })),
+  );
+  await using reader = await open('memory:', options);
+  const scans = [];
+  for (const isAfterCommit of [false, false, true]) {
+    if (isAfterCommit) await writer.put('z', 'v');
+    scans.push(reader.scan({ atLeast: 'latest' }));
+    await scans.at(-1)?.next();
+  }
+  await writer.compact();
+  await reader.get('absent', { atLeast: 'latest' });
+  const holds: boolean[] = [];
+  for (const scan of scans) {
+    await rowsOf(scan);
+    holds.push((await reader.stats()).blockCache.bytes > 0);
+  }
+  expect(holds).toEqual([true, true, false]);
+});
 
 it('the largest cache that can be asked for takes what it needs', async () => {
   await using store = await open('memory:', { cacheBytes: Number.MAX_SAFE_INTEGER });

@@ -126,7 +126,9 @@ it('the first reads of all runs are under way together, those of range deletes t
   for (let run = 1; run <= RUNS_READ; run += 1) {
     const range = { type: 'deleteRange', start: 'x', end: 'y', family: 'kv' } as const;
     const put = { type: 'put', key: `k${run}`, value: 'v', family: 'kv' } as const;
-    await writer.write(run === 2 ? [put, range] : [put], { timestamp: run });
+    // A small file would come whole.
+    const large = { type: 'put', key: `l${run}`, value: noise(run, 200_000), family: 'kv' } as const;
+    await writer.write(run === 2 ? [put, large, range] : [put, large], { timestamp: run });
   }
   await writer.close();
   // Nobody is answered before all have asked: first for the tails, then for the blocks.
@@ -140,7 +142,7 @@ it('the first reads of all runs are under way together, those of range deletes t
     return gate?.wait();
   });
   const store = await newColdStore({ ...own, objects });
-  expect(await rowsOf(store.scan({ family: 'kv' }))).toEqual(['k1=v', 'k2=v', 'k3=v', 'k4=v']);
+  expect(await rowsOf(store.scan({ family: 'kv', lt: 'l' }))).toEqual(['k1=v', 'k2=v', 'k3=v', 'k4=v']);
 });
 
 describe('a pruned scan', () => {

@@ -33,7 +33,7 @@ const options: OpenOptions = {
   refreshMs: 1e9,
   cacheBytes: 0,
   tuning: { threads: 0, blockBytes: 256, fileBytes: 2000 },
-  families: { default: {}, brief: { ttlMs: TTL_MS } },
+  families: { default: {}, brief: { ttlMs: TTL_MS }, joined: { ttlMs: TTL_MS, merge: 'append' } },
 };
 
 interface World {
@@ -176,8 +176,8 @@ describe('a scan whose files vanish', () => {
     // In one file: those in files of their own would not be looked at.
     const { clock, backends, writer } = await newWriter(2 ** 20);
     const put = (number: number) =>
-      ({ type: 'put', key: keyOf(number), value: 'brief', family: 'brief' }) as const;
-    // Rows that have expired: blocks of later ones would be passed over.
+      ({ type: 'put', key: keyOf(number), value: 'brief', family: 'joined' }) as const;
+    // Rows that have expired where there may be operands: blocks of others that do not count would be passed over.
     await writer.write(Array.from({ length: 10 * KEYS }, (_, number) => put(KEYS + number)));
     await clock.advance(TTL_MS + 1);
     const { timestamp } = await writer.write(Array.from({ length: KEYS }, (_, number) => put(number)));
@@ -195,7 +195,7 @@ describe('a scan whose files vanish', () => {
       await collect(writer, clock);
     });
     const reader = await open('memory:', { ...options, ...backends, objects, clock });
-    expect(await rowsOf(reader.scan({ family: 'brief', asOf: timestamp, reverse }))).toHaveLength(KEYS);
+    expect(await rowsOf(reader.scan({ family: 'joined', asOf: timestamp, reverse }))).toHaveLength(KEYS);
     expect(upheavals).toBeGreaterThan(9);
     await Promise.all([writer.close(), reader.close()]);
   });

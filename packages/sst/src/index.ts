@@ -41,7 +41,7 @@ export {
 } from './merge/block-merge.ts';
 export type { BlockCache, CachePlace } from './reader/block-cache.ts';
 export type { OnProgress } from './reader/block-reader.ts';
-export type { SstCursorOptions } from './reader/cursor-options.ts';
+export type { NeededTimes, SstCursorOptions } from './reader/cursor-options.ts';
 export { fileSource } from './reader/file-source.ts';
 export { FoundRow } from './reader/found-row.ts';
 export {

@@ -45,7 +45,13 @@ export const PAST_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lookups prune History by its buckets',
-    edits: [{ file: LOOKUP, find: 'file.minTimestamp > this.#latest', replace: `${OWN_TIME} > time.asOf` }],
+    edits: [
+      {
+        file: LOOKUP,
+        find: 'file.minTimestamp > this.#latest',
+        replace: `${OWN_TIME} > this.#open().time.asOf`,
+      },
+    ],
     runsMax: 400,
   },
   {
@@ -89,7 +95,12 @@ export const PAST_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a block that begins at the time of a scan is too new',
-    edits: [{ file: SHARD_CURSOR, find: 'neededUpTo: asOf', replace: 'neededUpTo: asOf - 1' }],
+    edits: [{ file: SHARD_CURSOR, find: 'upTo: asOf', replace: 'upTo: asOf - 1' }],
+    runsMax: 400,
+  },
+  {
+    name: 'a block that ends right after the time of a scan is over',
+    edits: [{ file: SHARD_CURSOR, find: "'history' ? asOf :", replace: "'history' ? asOf + 1 :" }],
     runsMax: 400,
   },
   {

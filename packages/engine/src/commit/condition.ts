@@ -14,6 +14,9 @@ import type { Reader } from '../read/reader.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 
+/** Of a batch with so many conditions at most, they are read early. */
+const EARLY_MAX = 8;
+
 /**
  * Throws `CLORTHO_CONFLICT` unless what it stands for holds on `view`, or may hold once `view` is replaced. `timestamp` is that of the commit:
  * what has expired by then is gone.
@@ -38,6 +41,20 @@ export function conditionOf(
     const facts = `family=${family} found=${found ?? 'absent'} expected=${expected ?? 'absent'}`;
     throw new ClorthoError('CLORTHO_CONFLICT', `the condition of a put does not hold: ${facts}`);
   };
+}
+
+/** Begins to load what the condition of a batch will read, which has to wait for others: else each would make its requests in its turn. */
+export function readEarly(
+  expectations: readonly Expectation[],
+  reader: Reader,
+  view: StoreView,
+  signal: AbortSignal | undefined,
+): void {
+  // Many overlap by themselves.
+  if (expectations.length > EARLY_MAX) return;
+  // The condition is told what is wrong with a file.
+  for (const { family, key } of expectations)
+    reader.versionIn(view, family, key, signal).catch(() => undefined);
 }
 
 interface Broken {

@@ -204,7 +204,7 @@ export function isRecord(value: unknown): boolean {
 
 /** Throws `CLORTHO_INVALID` if a listener is given and is no function: that would show only when there is something to tell. */
 export function checkListener(listener: unknown, name: string): void {
-  if (listener !== undefined) checkFunction(listener, name);
+  if (listener !== undefined && listener !== null) checkFunction(listener, name);
 }
 
 /** Throws `CLORTHO_INVALID` if something is no function. */

@@ -12,7 +12,7 @@ import { EMPTY_BYTES, intersectIntervals, isEmptyInterval, keyInterval, keySucce
 import type { VersionGroup, VersionRules } from '@clortho/compaction';
 import { currentWithin } from './file-bounds.ts';
 import type { Gap, KnownGaps } from './known-gaps.ts';
-import { expiredUpTo, NO_FLOOR } from './read-time.ts';
+import { expiredFloor } from './read-time.ts';
 import { type ShardRange, wantedOf } from './shard-cursor.ts';
 
 /** To walk through this part of a block takes as long as to seek. */
@@ -98,8 +98,7 @@ export class HiddenKeys {
   /** Returns the gap with the highest floor that holds a key: by the time to live, by range deletes above its `newest` version, or a known one. */
   #gapAround(key: Uint8Array, newest: number, rules: VersionRules): Gap {
     const { family, time } = this.#range.target;
-    const expired = family.record.merge === undefined ? expiredUpTo(rules, time) : NO_FLOOR;
-    let best: Gap = { start: EMPTY_BYTES, end: undefined, floor: expired };
+    let best: Gap = { start: EMPTY_BYTES, end: undefined, floor: expiredFloor(family, time) };
     const deleted = rules.rangeDeletes?.coverFrom(key, this.#range.reverse ? -1 : 1, newest, time.asOf);
     if (deleted !== undefined && deleted.timestamp - 1 > best.floor)
       best = { start: deleted.start, end: deleted.end, floor: deleted.timestamp - 1 };

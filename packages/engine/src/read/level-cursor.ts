@@ -30,6 +30,7 @@ export interface BlockCounts {
 /** Knows how a scan reads its files. */
 export interface FileCursors {
   cursorOver(sst: Sst, file: FileEntry): SstCursor;
+  needsAll(file: FileEntry): boolean;
 }
 
 /** Lets go of a file and counts what was read of it. */
@@ -133,20 +134,18 @@ export class LevelCursor extends ShownRow implements BlockCursor {
 
   async load(signal?: AbortSignal): Promise<Step> {
     const next = this.#filesLeft > 1 ? this.#files[this.#index + (this.#forward ? 1 : -1)] : undefined;
-    if (next !== undefined) this.#tables.openAhead(next, signal);
+    if (next !== undefined) this.#tables.openAhead(next, signal, this.#cursors.needsAll(next));
     if (this.#cursor !== undefined) {
-      this.#cursor.limitReadAhead(this.#readAheadBytesMax, this.#readAheadWithin);
-      if (this.#isResuming) this.#cursor.resumeReadAhead(this.#blocksPassed);
-      this.#isResuming = false;
-      return this.#arrive(await this.#cursor.load(signal));
+      return this.#arrive(await this.#toldOfReadAhead(this.#cursor).load(signal));
     }
     const file = this.#files[this.#index] as FileEntry;
-    return this.#arrive(this.#moveInto(await this.#tables.open(file, signal), file));
+    const sst = await this.#tables.open(file, signal, this.#cursors.needsAll(file));
+    return this.#arrive(this.#moveInto(sst, file));
   }
 
   /** As {@link SstCursor.prefetch}, within the file under the cursor. */
   prefetch(signal?: AbortSignal): void {
-    this.#cursor?.prefetch(signal);
+    if (this.#cursor !== undefined) this.#toldOfReadAhead(this.#cursor).prefetch(signal);
   }
 
   /** As {@link SstCursor.limitReadAhead}, in every file. */
@@ -166,6 +165,13 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     if (this.#cursor === undefined) return;
     leaveFile(this.#cursor, this.#counts);
     this.#cursor = undefined;
+  }
+
+  #toldOfReadAhead(cursor: SstCursor): SstCursor {
+    cursor.limitReadAhead(this.#readAheadBytesMax, this.#readAheadWithin);
+    if (this.#isResuming) cursor.resumeReadAhead(this.#blocksPassed);
+    this.#isResuming = false;
+    return cursor;
   }
 
   #enter(index: number, move: Move): Step {

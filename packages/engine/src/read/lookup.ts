@@ -17,11 +17,12 @@ import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import { OPENINGS_AHEAD_MAX, type Tables } from '../view/tables.ts';
+import { EarlySeeks } from './early-seeks.ts';
 import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
 import { byLastEnd } from './history-order.ts';
 import type { KnownFolds } from './known-folds.ts';
 import { rangeDeletesOf } from './range-deletes.ts';
-import { isSuperseded, type ReadTime } from './read-time.ts';
+import { expiredFloor, isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
 
 /** What a lookup reads. */
 export class LookupTarget {
@@ -47,6 +48,8 @@ export class LookupTarget {
 }
 
 const NO_FILES: readonly FileEntry[] = [];
+/** Below an operand so many files are looked at early for each that was asked before. */
+const EARLY_PER_ASKED = 8;
 
 /** One lookup at a time; {@link Lookup.start} makes it ready for the next. */
 export class Lookup {
@@ -56,6 +59,8 @@ export class Lookup {
   #key: Uint8Array = EMPTY_BYTES;
   /** What began later does not matter. */
   #latest = 0;
+  /** Nor does what began by then, and has expired. */
+  #floor = NO_FLOOR;
   /** A later version began then: what ended later still does not matter. */
   #endedBy: number = NEVER;
   #tier: readonly FileEntry[] = NO_FILES;
@@ -70,6 +75,7 @@ export class Lookup {
   #opened: Sst | undefined;
   #cursor: SstCursor | undefined;
   #step: Step = END;
+  #early: EarlySeeks | undefined;
 
   /** The file that the last step was blocked on, … */
   get file(): FileEntry | undefined {
@@ -104,6 +110,7 @@ export class Lookup {
     }
     this.#target = target;
     this.#latest = Math.min(target.time.asOf, writtenUpTo);
+    this.#floor = expiredFloor(target.family, target.time);
     this.#endedBy = NEVER;
     this.#key = key;
     this.#tier = target.files.delta;
@@ -130,7 +137,7 @@ export class Lookup {
       this.#opened = undefined;
       this.#asked += 1;
       if (!sst.mayContain(this.#hash.low, this.#hash.high)) continue;
-      this.#cursor = sst.cursor();
+      this.#cursor = this.#early?.take(file) ?? sst.cursor();
       this.#step = this.#cursor.seek(this.#key, this.#open().time.asOf);
     }
   }
@@ -140,9 +147,15 @@ export class Lookup {
     if (this.#opening !== undefined) {
       const opening = this.#open().tables.open(this.#opening, signal);
       this.#openAhead(signal);
+      this.#seekAhead(signal);
       this.#opened = await opening;
-    } else if (this.#cursor !== undefined)
-      this.#step = await (isAlone ? this.#cursor.loadKey(signal) : this.#cursor.load(signal));
+    } else if (this.#cursor !== undefined) {
+      const cursor = this.#cursor;
+      const loading =
+        this.#early?.join(cursor, signal) ?? (isAlone ? cursor.loadKey(signal) : cursor.load(signal));
+      this.#seekAhead(signal);
+      this.#step = await loading;
+    }
   }
 
   /**
@@ -162,6 +175,8 @@ export class Lookup {
   end(): void {
     this.#cursor?.release();
     this.#cursor = undefined;
+    this.#early?.end();
+    this.#early = undefined;
     this.#file = undefined;
     this.#opening = undefined;
     this.#opened = undefined;
@@ -186,6 +201,22 @@ export class Lookup {
       tables.openAhead(file, signal);
       left -= 1;
     }
+  }
+
+  /** Has the next files sought, if there is an operand and no fold is known that it could stand on. */
+  #seekAhead(signal: AbortSignal | undefined): void {
+    if (this.#group.length === 0 || this.#sorted) return;
+    const { tables, folds, family, files, time } = this.#open();
+    if (!tables.mayReadEarly || folds.has(family, this.#key, this.#hash, time.asOf)) return;
+    const count = Math.min(EARLY_PER_ASKED * this.#asked, OPENINGS_AHEAD_MAX);
+    const first = firstReaching(files.current, this.#key);
+    const next: FileEntry[] = [];
+    for (let at = this.#next; at <= this.#tier.length && next.length < count; at += 1) {
+      const file = this.#tier[at] ?? files.current[first];
+      if (file !== undefined && this.#mayHold(file)) next.push(file);
+    }
+    this.#early ??= new EarlySeeks(tables, this.#key, this.#hash, time.asOf);
+    this.#early.begin(this.#file as FileEntry, next, this.#group.length, signal);
   }
 
   #isSettled(): boolean {
@@ -267,6 +298,6 @@ export class Lookup {
   #mayHold(file: FileEntry): boolean {
     if (file.rows === 0 || file.minTimestamp > this.#latest || file.minEndTimestamp > this.#endedBy)
       return false;
-    return holdsKey(file, this.#key);
+    return file.maxTimestamp > this.#floor && holdsKey(file, this.#key);
   }
 }

@@ -65,6 +65,7 @@ export class Lookups<T> {
   readonly #turns: Turns;
   readonly #clock: Clock;
   readonly #signal: AbortSignal | undefined;
+  readonly #all: Running[] = [];
   readonly #spare: Running[] = [];
   #blocked: Running[] = [];
   /** The blocks that were loaded, by file; how many loads there were, and how many of them repeated another. */
@@ -93,6 +94,15 @@ export class Lookups<T> {
 
   /** Looks up keys, which must not change any more. */
   async run(keys: Iterable<Uint8Array>, targetOf: TargetOf): Promise<void> {
+    try {
+      await this.#run(keys, targetOf);
+    } catch (error) {
+      for (const { lookup } of this.#all) lookup.end();
+      throw error;
+    }
+  }
+
+  async #run(keys: Iterable<Uint8Array>, targetOf: TargetOf): Promise<void> {
     const rest: Uint8Array[] = [];
     let begun = 0;
     for (const key of keys) {
@@ -119,13 +129,19 @@ export class Lookups<T> {
   #add(key: Uint8Array, place: number, targetOf: TargetOf): Promise<void> | undefined {
     const target = targetOf(key, place);
     if (target === undefined) return this.#turns.goOn(1);
-    const running = this.#spare.pop() ?? new Running();
+    const running = this.#spare.pop() ?? this.#newRunning();
     running.target = target;
     running.key = key;
     running.place = place;
     running.lookup.start(target, key);
     const pause = this.#goOn(running);
     return this.#blocked.length < BLOCKED_MAX ? pause : Promise.resolve(pause).then(() => this.#finish());
+  }
+
+  #newRunning(): Running {
+    const running = new Running();
+    this.#all.push(running);
+    return running;
   }
 
   /** Runs all that were begun to their ends. */

@@ -28,6 +28,7 @@ import { finishesWithin } from '../finishes-within.ts';
 import { checkOrder } from '../input/range.ts';
 import type { TimeMode } from '../options.ts';
 import { type NewerViews, RESTARTS_MAX, viewAfter } from '../view/restarts.ts';
+import type { ScannedViews } from '../view/scanned-views.ts';
 import { positionsOf, type StoreView, shardInterval } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
 import { GatheredRows } from './gathered-rows.ts';
@@ -52,8 +53,12 @@ const GROWTH = 4;
 const CHUNK_ROWS = 1024;
 /** How long a scan that is left waits for what is being loaded for it. */
 const LEAVE_MS = 100;
-/** What a scan of fewer blocks leaves in the caches is not worth a comparison of two views. */
-const LONG_BLOCKS_MIN = 32;
+
+/** Where the views of a scan come from. */
+export interface ScanSource extends NewerViews {
+  /** Absent where a view is read again and again, as by a snapshot. */
+  readonly scanned?: ScannedViews;
+}
 
 /** What a scan stands on. */
 export interface RangeScanContext {
@@ -63,7 +68,7 @@ export interface RangeScanContext {
   readonly turns: Turns;
   readonly clock: Clock;
   readonly time: TimeMode;
-  readonly source: NewerViews;
+  readonly source: ScanSource;
 }
 
 /** Where and when a scan begins. */
@@ -103,6 +108,7 @@ export class RangeScan {
   /** The rows of the next chunk at most. */
   #rowsMax: number;
   #view: StoreView;
+  #hasEntered = false;
   #rest: KeyInterval;
   /** Rows that may still be returned. */
   #left: number;
@@ -292,6 +298,7 @@ export class RangeScan {
 
   /** Notes that rows of the view were read up to the key `last`; the next chunk is larger. */
   #pass(last: Uint8Array): void {
+    this.#enterView();
     const { start, end } = this.#rest;
     this.#rest =
       this.#options.reverse === true
@@ -318,6 +325,7 @@ export class RangeScan {
   /** Begins to load what the scan is blocked on, unless that was begun already. */
   #load(): void {
     if (this.#loading !== undefined || this.#shard === undefined) return;
+    this.#enterView();
     const work = this.#shard.load(this.#options.signal);
     // What it failed with stays until it is asked for.
     const finish = async (): Promise<void> => {
@@ -365,9 +373,16 @@ export class RangeScan {
     this.#done += 1;
   }
 
+  /** A scan that is done at once is overtaken by nothing. */
+  #enterView(): void {
+    if (!this.#hasEntered) this.#context.source.scanned?.enter(this.#view);
+    this.#hasEntered = true;
+  }
+
   #leaveView(): void {
     this.#leaveShard();
-    if (this.#report.blocksRead >= LONG_BLOCKS_MIN) this.#context.source.leave?.(this.#view);
+    if (this.#hasEntered) this.#context.source.scanned?.leave(this.#view);
+    this.#hasEntered = false;
   }
 
   #positionAt(index: number): number {

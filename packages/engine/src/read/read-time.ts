@@ -1,6 +1,7 @@
 /** The times of one read on one shard. */
 import type { VersionRules } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
+import type { Family } from '../catalog/family.ts';
 
 /** Below every timestamp. */
 export const NO_FLOOR = -1;
@@ -35,4 +36,9 @@ export function isSuperseded(file: FileEntry, asOf: number): boolean {
 /** Returns up to which timestamp versions have outlived their time to live. */
 export function expiredUpTo({ ttlMicros }: VersionRules, { expiryAt }: ReadTime): number {
   return ttlMicros === undefined ? NO_FLOOR : expiryAt - ttlMicros;
+}
+
+/** Returns up to which timestamp no version counts for that reason. Where there are operands all do: one may have been applied in time. */
+export function expiredFloor({ record }: Family, { expiryAt }: ReadTime): number {
+  return record.ttlMs === 0 || record.merge !== undefined ? NO_FLOOR : expiryAt - record.ttlMs * 1000;
 }

@@ -43,7 +43,7 @@ import { keyIntervalOf, ownedToken } from '../input/range.ts';
 import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
 import { Pace } from '../pace.ts';
-import { type NewerViews, viewAfter } from '../view/restarts.ts';
+import { viewAfter } from '../view/restarts.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
 import type { KnownFolds } from './known-folds.ts';
@@ -52,7 +52,7 @@ import { isSteady, type KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
 import { GETS_IN_FLIGHT_MAX, Lookups, resolvingTo } from './lookups.ts';
 import { INDEXED, PlainLookup } from './plain-lookup.ts';
-import { RangeScan, type ScanStart } from './range-scan.ts';
+import { RangeScan, type ScanSource, type ScanStart } from './range-scan.ts';
 import { checkStillKept, readHistory } from './read-history.ts';
 import type { ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
@@ -62,7 +62,7 @@ import { BYTES_PER_LOOK, FILES_PER_LOOK, type Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
 
 /** Where a reader gets its views from. */
-export interface ViewSource extends NewerViews {
+export interface ViewSource extends ScanSource {
   /** Returns the view that a call reads which asks for nothing else. */
   view(): StoreView;
   /** Returns a view in which `atLeast` holds; by then `family` is known, if it existed. */

@@ -7,15 +7,15 @@
  *
  * Invariants:
  * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to.
- * - Blocks that are later than that time are not decoded, and fetched only between others that are needed.
- * - A scan of the newest state without a predicate does not go through the files of Current: most short ones have a limit and no end.
+ * - Blocks that are later than that time, or have expired or ended by then, are not decoded, and fetched only between others that are needed.
+ * - A scan of the newest state without a predicate does not go through the files of Current, unless some have expired: most short ones have a limit and no end.
  * - Nothing is loaded here: a file that is not open is opened by the first load of its cursor, at the same time as the others'.
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
  *   however far the scan got. Files behind the end of a scan that was left are neither.
  */
 import { arrayOf, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import type { BlockCursor, Sst, SstCursor, Turn } from '@clortho/sst';
+import { type BlockCursor, NEVER, type NeededTimes, type Sst, type SstCursor, type Turn } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Tables } from '../view/tables.ts';
 import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
@@ -23,16 +23,19 @@ import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { type FileCursors, LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
 import { Pruning } from './pruning.ts';
-import { isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
+import { expiredFloor, isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
 
 /** Files beyond so many are first looked into by their seeks, which take turns: that decodes an index. */
 const AT_ONCE_MAX = 32;
-/** A scan that has loaded so often is taken for a long one: from then on, with every load, so many inputs may ask for what they need next. */
+/** A scan that has loaded so often, or has come through blocks of all inputs in another shard, is taken for a long one: from then on, with every load, so many inputs may ask for what they need next. */
 const PREFETCH_FROM_LOADS = 12;
 const PREFETCHES_PER_LOAD = 32;
 
 const NO_FILES: readonly FileEntry[] = [];
 const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
+
+/** Of each tier, the newest timestamp of its oldest file. */
+const oldestFiles = new WeakMap<readonly FileEntry[], number>();
 
 /** What to scan of a shard. Not a literal, for it lasts as long as the scan. */
 export class ShardRange implements FileCursors {
@@ -67,12 +70,27 @@ export class ShardRange implements FileCursors {
 
   /** Returns a cursor over what the scan needs of a file. */
   cursorOver(sst: Sst, file: FileEntry): SstCursor {
-    const { asOf } = this.target.time;
     const options = this.pruning?.optionsOf(sst, file);
-    if (file.maxTimestamp <= asOf) return cursorWithin(sst, file, options);
-    // Without bounds it would pass over all that is later, far beyond them.
+    const needed = this.#neededOf(file);
+    if (needed === undefined) return cursorWithin(sst, file, options);
+    // Without bounds it would pass over all that is needless, far beyond them.
     const { start: lower, end: upper } = this.interval;
-    return cursorWithin(sst, file, { ...options, lower, upper, neededUpTo: asOf });
+    return cursorWithin(sst, file, { ...options, lower, upper, needed });
+  }
+
+  /** Tells whether the scan may need any block of a file. */
+  needsAll(file: FileEntry): boolean {
+    return this.pruning === undefined && this.#neededOf(file) === undefined;
+  }
+
+  /** Returns the times of the rows that count, if a file has others. */
+  #neededOf(file: FileEntry): NeededTimes | undefined {
+    const { family, time } = this.target;
+    const { asOf } = time;
+    const above = expiredFloor(family, time);
+    const endsAbove = file.tier === 'history' ? asOf : NO_FLOOR;
+    const isAll = file.maxTimestamp <= asOf && file.minTimestamp > above && file.minEndTimestamp > endsAbove;
+    return isAll ? undefined : { upTo: asOf, above, endsAbove };
   }
 }
 
@@ -84,6 +102,7 @@ export class ShardCursor {
   /** How often it was blocked, and how often inputs were told to prefetch, one after the other. */
   #loads = 0;
   #prefetches = 0;
+  #isLong = false;
   readonly #tables: Tables;
   readonly #report: PruneReport;
   readonly #range: ShardRange;
@@ -91,11 +110,12 @@ export class ShardCursor {
   /** The sources of a part of a range that have something above `floor`. With `pruning`, skips by statistics and counts into `report`. */
   constructor(range: ShardRange, interval: KeyInterval, floor: number) {
     const { target, report, pruning } = range;
-    const { tables, files, time } = target;
-    let delta = wantedOf(files.delta, interval, time, floor);
+    const { tables, family, files, time } = target;
+    const above = Math.max(floor, expiredFloor(family, time));
+    let delta = wantedOf(files.delta, interval, time, above);
     let current = currentWithin(files.current, interval);
-    if (!time.latest || floor !== NO_FLOOR) current = wantedOf(current, interval, time, floor);
-    let history = time.latest ? NO_FILES : wantedOf(files.history, interval, time, floor);
+    if (!time.latest || hasFileUpTo(files.current, above)) current = wantedOf(current, interval, time, above);
+    let history = time.latest ? NO_FILES : wantedOf(files.history, interval, time, above);
     if (pruning !== undefined) {
       const isRead = (file: FileEntry): boolean => {
         const isSkipped = pruning.skips(file);
@@ -125,7 +145,9 @@ export class ShardCursor {
   /** Lets its inputs read ahead so many blocks, together, for a scan that comes from another shard. */
   resumeReadAhead(blocks: number): void {
     const each = Math.floor(blocks / this.#inputs.length);
-    if (each > 1) for (const input of this.#inputs) input.resumeReadAhead(each);
+    if (each <= 1) return;
+    for (const input of this.#inputs) input.resumeReadAhead(each);
+    this.#isLong = true;
   }
 
   /** Is told before every load. A merge waits for one input at a time: the others would each make it wait in turn. */
@@ -134,7 +156,8 @@ export class ShardCursor {
     if (this.#loads === 0)
       for (const input of inputs) input.limitReadAhead(tables.readAheadShare(inputs.length), interval);
     this.#loads += 1;
-    if (this.#loads < PREFETCH_FROM_LOADS || inputs.length === 1) return;
+    this.#isLong ||= this.#loads >= PREFETCH_FROM_LOADS;
+    if (!this.#isLong || inputs.length === 1) return;
     for (let left = Math.min(inputs.length, PREFETCHES_PER_LOAD); left > 0 && tables.mayReadEarly; left -= 1)
       inputs[this.#prefetches++ % inputs.length]?.prefetch(signal);
   }
@@ -178,6 +201,17 @@ export function wantedOf(
 ): readonly FileEntry[] {
   if (files.length === 0) return files;
   return files.filter((file) => file.rows > 0 && file.maxTimestamp > floor && isWanted(file, interval, time));
+}
+
+/** Tells whether a tier has a file with nothing above a floor. Looks at them once: `tier` must not change. */
+function hasFileUpTo(tier: readonly FileEntry[], floor: number): boolean {
+  if (floor === NO_FLOOR) return false;
+  let oldest = oldestFiles.get(tier);
+  if (oldest === undefined) {
+    oldest = tier.reduce((least, { maxTimestamp }) => Math.min(least, maxTimestamp), NEVER);
+    oldestFiles.set(tier, oldest);
+  }
+  return oldest <= floor;
 }
 
 function isWanted(file: FileEntry, interval: KeyInterval, time: ReadTime): boolean {

@@ -3,8 +3,13 @@ import { allFiles, type FamilyFiles, type FileEntry, NO_FILES } from '@clortho/m
 import { type StoreView, stateOfShard } from './store-view.ts';
 import type { Tables } from './tables.ts';
 
-/** Forgets the files that are in `before` and not in `after`. Costs nothing for tiers that did not change. */
-export function forgetDropped(tables: Tables, before: StoreView, after: StoreView): void {
+/** Forgets the files that are in `before` and neither in `after` nor in `others`. Costs nothing for tiers that did not change. */
+export function forgetDropped(
+  tables: Tables,
+  before: StoreView,
+  after: StoreView,
+  others: readonly StoreView[] = [],
+): void {
   const gone = new Map<string, FileEntry>();
   for (const state of before.shards) {
     const next = stateOfShard(after, state.head.shard);
@@ -18,6 +23,7 @@ export function forgetDropped(tables: Tables, before: StoreView, after: StoreVie
   if (gone.size === 0) return;
   // Shards that were one share files until each has merged its part.
   if (after.shards.length > 1) for (const id of idsIn(after)) gone.delete(id);
+  for (const view of others) if (gone.size > 0) for (const id of idsIn(view)) gone.delete(id);
   tables.forget([...gone.values()]);
   tables.forgetStrays(() => new Set(idsIn(after)));
 }

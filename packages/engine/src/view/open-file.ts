@@ -33,9 +33,9 @@ export class OpenFile {
     this.weight = weight;
   }
 
-  /** Returns a file whose tail was read. */
-  static ofTail(sst: Sst): OpenFile {
-    const file = new OpenFile(() => sst, undefined, sst.tailWeight);
+  /** Returns a file whose tail was read, and whose source holds `heldBytes`. */
+  static ofTail(sst: Sst, heldBytes = 0): OpenFile {
+    const file = new OpenFile(() => sst, undefined, sst.tailWeight + heldBytes);
     file.#sst = sst;
     return file;
   }

@@ -18,8 +18,6 @@ export const RESTARTS_MAX = 8;
 export interface NewerViews {
   /** Returns a newer view after `lost` vanished, or throws it. */
   replace(lost: VanishedFile): Promise<StoreView>;
-  /** Hears that a long read is done with a view, if nobody reads that again: what it has cached of files that were merged meanwhile can go. */
-  leave?(view: StoreView): void;
 }
 
 /** Returns the view on which a read of `view` that has failed starts over, after so many `restarts`; throws if that is not worth it. */

@@ -91,7 +91,12 @@ export class StoredFiles {
 
   /** Whether a read is worth it that nobody waits for yet: from a folder it only takes memory, and among many it holds up others. */
   get mayReadEarly(): boolean {
-    return this.#context.objects.isLocal !== true && this.#reads < BUSY_READS;
+    return !this.isLocal && this.#reads < BUSY_READS;
+  }
+
+  /** Whether objects lie on this machine. */
+  get isLocal(): boolean {
+    return this.#context.objects.isLocal === true;
   }
 
   /** The counters of the cache on disk, if there is one. */
@@ -121,11 +126,11 @@ export class StoredFiles {
 
   /** Returns exactly `length` bytes if they lie on this machine, else `undefined`: at once, unless the disk has to be asked. */
   readNear(file: StoredFile, offset: number, length: number): Promise<Uint8Array | undefined> | undefined {
-    const { disk, objects } = this.#context;
+    const { disk } = this.#context;
     if (file.content !== undefined || this.#leaving.has(file.id)) return undefined;
     // One that takes nothing in would lack most, and requests for what it lacks would not be joined any more.
     if (disk?.stats().state === 'on') return disk.get(this.#cached(file), offset, length, { willRead: true });
-    return objects.isLocal === true ? this.#get(file.id, offset, length) : undefined;
+    return this.isLocal ? this.#get(file.id, offset, length) : undefined;
   }
 
   /** Returns exactly `length` bytes that nobody will ask for again. */

@@ -26,6 +26,13 @@ const READ_AHEAD_BYTES_SHARED = 16 * 1024 * 1024;
 const READ_AHEAD_FRACTION = 1 / 4;
 /** Files are opened ahead only while fewer than so many are being opened. */
 export const OPENINGS_AHEAD_MAX = 64;
+/** To read so much takes a tenth longer than to read nothing: a scan takes a smaller file in one request, and not its tail first. */
+const AT_ONCE_BYTES_MAX = 128 * 1024;
+/** It may need one block only: not of more than so many, nor of more files at a time. */
+const AT_ONCE_BLOCKS_MAX = 16;
+const AT_ONCE_FILES_MAX = 16;
+/** They stay with their tails, while open files take no more than this part of their budget. */
+const AT_ONCE_FRACTION = 1 / 2;
 /** Fewer files are not searched for strays. */
 const SWEPT_FILES_MIN = 1024;
 
@@ -37,6 +44,12 @@ export interface TablesContext {
   readonly tableBytes: number;
   /** Returns the collectors of a family, for decoding statistics. */
   collectors(family: number): readonly CollectorDefinition[];
+}
+
+/** A file that is read from bytes in memory until they are released, or found damaged. */
+export interface OpenedFromBytes {
+  readonly sst: Sst;
+  readonly release: () => void;
 }
 
 /** The open files of a store. */
@@ -109,6 +122,11 @@ export class Tables {
     return this.#context.files.mayReadEarly;
   }
 
+  /** The same for a block that has to wait in the cache. */
+  get mayLoadEarly(): boolean {
+    return this.#context.cacheBytes > 0 && this.mayReadEarly;
+  }
+
   /** Returns how much each of so many cursors of one read may read ahead. */
   readAheadShare(cursors: number): number {
     return Math.max(READ_AHEAD_BYTES_SHARED, READ_AHEAD_FRACTION * this.#context.cacheBytes) / cursors;
@@ -156,25 +174,28 @@ export class Tables {
 
   /**
    * Opens the file, or returns it if it is open. Its request ends when all who wait for it have given up, for it may never be answered; the
-   * next one does not, for it may take longer than anybody waits.
+   * next one does not, for it may take longer than anybody waits. `withBlocks` tells that any of its blocks may be wanted next.
    *
    * @throws {VanishedFile} if the object is gone; {@link ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`, `CLORTHO_ABORTED`.
    */
-  open(file: FileEntry, signal?: AbortSignal): Promise<Sst> {
-    return this.#load(file, signal, undefined);
+  open(file: FileEntry, signal?: AbortSignal, withBlocks = false): Promise<Sst> {
+    return this.#load(file, signal, undefined, withBlocks);
   }
 
   async #load(
     file: FileEntry,
     signal: AbortSignal | undefined,
     closing: AbortSignal | undefined,
+    withBlocks: boolean,
   ): Promise<Sst> {
     const number = this.#numberOf(file);
     // One that is there is read at once: it could be forgotten while anything is waited for.
     const known = this.#open.get(number);
     if (known !== undefined) return known.sst();
     const read = async (until: AbortSignal | undefined): Promise<OpenFile> =>
-      OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), until));
+      withBlocks && this.#isReadAtOnce(file)
+        ? this.#openAtOnce(file, number, until)
+        : OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), until));
     const load = (wanted: AbortSignal | undefined): Promise<OpenFile> =>
       closing === undefined ? read(wanted) : withEither(closing, wanted, read);
     const leaving = this.#givenUp.has(file.id) ? undefined : signal;
@@ -197,12 +218,27 @@ export class Tables {
     }
   }
 
+  #isReadAtOnce({ bytes, blocks, content }: FileEntry): boolean {
+    if (this.#context.files.isLocal || content !== undefined || this.#opening.size > AT_ONCE_FILES_MAX)
+      return false;
+    if (bytes > AT_ONCE_BYTES_MAX || blocks > AT_ONCE_BLOCKS_MAX) return false;
+    return (
+      this.#open.stats().bytes + this.#opening.size * bytes <= AT_ONCE_FRACTION * this.#context.tableBytes
+    );
+  }
+
+  async #openAtOnce(file: FileEntry, number: number, signal: AbortSignal | undefined): Promise<OpenFile> {
+    const bytes = copyBytes(await this.#sourceOf(file).read(0, file.bytes, signal));
+    const { sst } = await this.#openFrom(file, number, bytes);
+    return OpenFile.ofTail(sst, bytes.length);
+  }
+
   /** Begins to open a file that may soon be asked for, if it pushes out no other and not many are being opened. */
-  openAhead(file: FileEntry, signal: AbortSignal | undefined): void {
+  openAhead(file: FileEntry, signal: AbortSignal | undefined, withBlocks = false): void {
     if (this.#opening.size >= OPENINGS_AHEAD_MAX || this.#opening.has(file.id)) return;
     if (this.#find(file) !== undefined || !this.hasRoomFor(file)) return;
     // Whoever needs it asks again, and is told what is wrong with it.
-    this.#load(file, signal, this.#context.files.closing).catch(() => undefined);
+    this.#load(file, signal, this.#context.files.closing, withBlocks).catch(() => undefined);
   }
 
   /**
@@ -223,11 +259,14 @@ export class Tables {
   }
 
   /** Opens a file that was just written. It is read from `bytes`, in copies, until they are released. */
-  async openWritten(
-    file: FileEntry,
-    bytes: Uint8Array,
-  ): Promise<{ readonly sst: Sst; readonly release: () => void }> {
+  async openWritten(file: FileEntry, bytes: Uint8Array): Promise<OpenedFromBytes> {
     const number = this.#numberOf(file);
+    const opened = await this.#openFrom(file, number, bytes);
+    this.#open.set(number, OpenFile.ofTail(opened.sst));
+    return opened;
+  }
+
+  async #openFrom(file: FileEntry, number: number, bytes: Uint8Array): Promise<OpenedFromBytes> {
     const stored = this.#sourceOf(file);
     let written: Uint8Array | undefined = bytes;
     // In copies: an open file keeps views of its tail, and these bytes may be given away after their release.
@@ -237,9 +276,12 @@ export class Tables {
         written === undefined
           ? stored.read(offset, length, signal)
           : copyBytes(written.subarray(offset, offset + length)),
+      distrust: () => {
+        written = undefined;
+        stored.distrust?.();
+      },
     };
     const sst = await Sst.open(source, this.#options(file, number));
-    this.#open.set(number, OpenFile.ofTail(sst));
     const release = (): void => {
       written = undefined;
     };

@@ -93,7 +93,7 @@ it('every row is found once, in order, the newest of its key, both ways', () => 
       const delta = entries.sort((left, right) => right.run - left.run);
       const target = {
         tables: { get: ({ id }: FileEntry) => ssts.get(id) },
-        family: { rulesWith: () => ({}), collectors: [] },
+        family: { record: { ttlMs: 0 }, rulesWith: () => ({}), collectors: [] },
         files: { delta, current: [], history: [] },
         time: { asOf: 100, expiryAt: 100, latest: true },
       } as unknown as LookupTarget;

@@ -2,6 +2,16 @@
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { MayMatch } from '../collector/collector.ts';
 
+/** The times of the rows that a reader needs; each bound is none by default. */
+export interface NeededTimes {
+  /** They began at or before this timestamp, … */
+  readonly upTo?: number | undefined;
+  /** … after this one, … */
+  readonly above?: number | undefined;
+  /** … and end after this one. A row that has ended hides older ones: for files where those have ends of their own. */
+  readonly endsAbove?: number | undefined;
+}
+
 /** How a cursor reads, and what it shows. */
 export interface SstCursorOptions {
   /** Blocks for whose statistics it returns `false` are passed over as if they were empty: the caller knows what that hides. */
@@ -24,10 +34,10 @@ export interface SstCursorOptions {
    */
   readonly asOf?: number | undefined;
   /**
-   * Passes over blocks whose rows all began after this timestamp, which count neither as read nor as skipped. Unlike `asOf`, it hides
-   * no row that says what became of a key by then; later ones may still be shown.
+   * Passes over blocks whose rows all fail one of these bounds, which count neither as read nor as skipped. Unlike `asOf`, it hides
+   * no row of the other blocks. Borrowed; must not change.
    */
-  readonly neededUpTo?: number | undefined;
+  readonly needed?: NeededTimes | undefined;
   /**
    * Decodes into this memory and leaves the cache alone: for a merge whose writers have the same, which copies faster.
    * Only with `readAheadBytes`, or where all bytes are in memory.

@@ -12,7 +12,7 @@
  * together no more than a quarter of what it has come through.
  *
  * Where it has passed blocks that it does not want, stretches stay small. Then many are asked for early, together as much as it has come through.
- * Blocks that are only too new end no stretch, if one that is wanted follows within it: they alternate wherever keys have series.
+ * Blocks that are needless only by their times end no stretch, if one that is wanted follows within it: they alternate wherever keys have series.
  *
  * Invariants:
  * - Reads begin when the cursor is called, never when another read ends: one that is left asks for nothing more.
@@ -24,8 +24,9 @@ import type { Block } from '../block/block.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { BlockIndex } from '../block-index/block-index.ts';
 import { integerAt } from '../column/integers.ts';
+import { NEVER } from '../row.ts';
 import type { BlockReader } from './block-reader.ts';
-import type { SstCursorOptions } from './cursor-options.ts';
+import type { NeededTimes, SstCursorOptions } from './cursor-options.ts';
 import { EarlyStretches } from './early-stretches.ts';
 import type { Reading, Stretch } from './joined-reads.ts';
 
@@ -51,7 +52,7 @@ export class ReadAhead {
   /** The size of stretches that do not grow; 0 for those that do. */
   readonly #bytesFixed: number;
   readonly #memory: WorkMemory | undefined;
-  readonly #neededUpTo: number | undefined;
+  readonly #needed: NeededTimes | undefined;
   /** The blocks that were loaded last, `[#first, #end)`, and their stored bytes unless it was one through the cache. */
   #first = 0;
   #end = 0;
@@ -78,18 +79,23 @@ export class ReadAhead {
   constructor(
     index: BlockIndex,
     blocks: BlockReader,
-    { readAheadBytes = 0, memory, neededUpTo }: SstCursorOptions,
+    { readAheadBytes = 0, memory, needed }: SstCursorOptions,
   ) {
     this.#index = index;
     this.#blocks = blocks;
     this.#bytesFixed = readAheadBytes;
     this.#memory = memory;
-    this.#neededUpTo = neededUpTo;
+    this.#needed = needed;
+  }
+
+  /** Tells whether a block is one of those that were loaded last. */
+  holds(ordinal: number): boolean {
+    return ordinal >= this.#first && ordinal < this.#end;
   }
 
   /** Returns a block of the stretch, decoded. */
   block(ordinal: number): Block | undefined {
-    if (!this.#holds(ordinal)) return undefined;
+    if (!this.holds(ordinal)) return undefined;
     if (this.#bytes.length === 0) return ordinal === this.#end - 1 ? this.#last : undefined;
     const offset = this.#index.offsetAt(this.#first);
     return this.#bytesFixed > 0
@@ -123,7 +129,7 @@ export class ReadAhead {
     const before = ordinal - direction;
     const isPastGap = from !== undefined && from !== before && !isWanted(before);
     const early = this.#early?.take(ordinal);
-    const goesOn = early !== undefined || (from !== undefined && this.#holds(from));
+    const goesOn = early !== undefined || (from !== undefined && this.holds(from));
     this.#passedBytes = goesOn
       ? this.#passedBytes + this.#bytesWithin(this.#first, this.#end)
       : this.#bytesOf(this.firstBlocks);
@@ -149,11 +155,25 @@ export class ReadAhead {
 
   /** Asks for the next stretch, if none is, where the cursor is at a block in the second half of one that it had to load. */
   prefetch(ordinal: number, signal: AbortSignal | undefined): void {
-    if (!this.#holds(ordinal) || (this.#early?.length ?? 0) > 0) return;
+    if (!this.holds(ordinal) || (this.#early?.length ?? 0) > 0) return;
     const left = this.#direction === 1 ? this.#end - 1 - ordinal : ordinal - this.#first;
     if (2 * left >= this.#end - this.#first) return;
     const windowBytes = Math.min(2 * this.#windowBytes, this.#windowBytesMax);
     this.#askEarly(this.#first, this.#end, 1, windowBytes, false, signal);
+  }
+
+  /** Asks for a first stretch, if none is, where the cursor is at a block that was in memory. */
+  prefetchBehind(
+    ordinal: number,
+    direction: 1 | -1,
+    isWanted: IsWanted,
+    signal: AbortSignal | undefined,
+  ): void {
+    if (this.#bytesFixed > 0 || (this.#early?.length ?? 0) > 0) return;
+    this.#direction = direction;
+    this.#isWanted = isWanted;
+    this.#windowBytes = Math.min(this.#bytesOf(this.firstBlocks), this.#windowBytesMax);
+    this.#askEarly(ordinal, ordinal + 1, 1, this.#windowBytes, false, signal);
   }
 
   /**
@@ -170,11 +190,18 @@ export class ReadAhead {
     return true;
   }
 
-  /** Tells whether all rows of a block began after what the cursor needs. */
-  isTooNew(ordinal: number): boolean {
-    if (this.#neededUpTo === undefined) return false;
-    const { firstBlock, minTimestamps } = this.#index.partitionOf(ordinal);
-    return integerAt(minTimestamps, ordinal - firstBlock) > this.#neededUpTo;
+  /** Tells whether no row of a block has times that the cursor needs. */
+  isNeedless(ordinal: number): boolean {
+    if (this.#needed === undefined) return false;
+    const {
+      upTo = NEVER,
+      above = Number.NEGATIVE_INFINITY,
+      endsAbove = Number.NEGATIVE_INFINITY,
+    } = this.#needed;
+    const { firstBlock, minTimestamps, maxTimestamps, maxEnds } = this.#index.partitionOf(ordinal);
+    const entry = ordinal - firstBlock;
+    if (integerAt(minTimestamps, entry) > upTo) return true;
+    return integerAt(maxTimestamps, entry) <= above || integerAt(maxEnds, entry) <= endsAbove;
   }
 
   /** Lets go of the stretch. */
@@ -189,10 +216,6 @@ export class ReadAhead {
 
   get #windowBytesMax(): number {
     return Math.min(this.#blocks.readAheadBytesMax, this.bytesMax / 2);
-  }
-
-  #holds(ordinal: number): boolean {
-    return ordinal >= this.#first && ordinal < this.#end;
   }
 
   /** Loads one block through the cache. */
@@ -312,7 +335,7 @@ export class ReadAhead {
           : index.offsetAt(next + 1) > stop && index.offsetAt(next) >= stop;
       if (!fits) break;
       if (isWanted(next)) last = next;
-      else if (!this.isTooNew(next)) break;
+      else if (!this.isNeedless(next)) break;
     }
     return direction === 1 ? [ordinal, last + 1] : [last, ordinal + 1];
   }

@@ -28,7 +28,7 @@ export async function* scanRows(
     upper,
     mayMatch,
     readAheadBytes,
-    neededUpTo: asOf < LATEST ? asOf : undefined,
+    needed: asOf < LATEST ? { upTo: asOf } : undefined,
   });
   const arrived = async (first: Step): Promise<boolean> => {
     let step = first;

@@ -42,8 +42,8 @@ const LOWER_BOUND = 2;
 const BEFORE = 3;
 /** After so many blocks that cannot match, others get their turn. */
 const SKIPPED_BLOCKS_MAX = 256;
-/** Of those that are too new, one counts for so little: no function of the caller's is asked. */
-const TOO_NEW_SHARE = 1 / 32;
+/** Of those that are needless by their times, one counts for so little: no function of the caller's is asked. */
+const NEEDLESS_SHARE = 1 / 32;
 type Wish = typeof FIRST | typeof LAST | typeof LOWER_BOUND | typeof BEFORE;
 
 /** Walks the rows of one file; see {@link BlockCursor} for the moves. */
@@ -96,6 +96,8 @@ export class SstCursor implements BlockCursor {
   #wishKey: Uint8Array = EMPTY_BYTES;
   #wishTimestamp = 0;
   #wishRows = 1;
+  /** Which way it came into a block last, or wants to. */
+  #direction: 1 | -1 = 1;
   /** The versions that are still to be shown after {@link loadKey}, the oldest first, if it has entered no block. */
   #picked: Row[] | undefined;
   /** How many loads are under way, and whether it was released during one: then it serves nobody any more. */
@@ -162,8 +164,8 @@ export class SstCursor implements BlockCursor {
     if (ordinal < this.#firstBlock) return this.#arrive(this.#firstBlock, FIRST);
     const step = this.#arrive(ordinal, LOWER_BOUND);
     // A key that begins a block is looked for at the end of the one before, which need not be loaded for nothing.
-    const isNeedless = step === BLOCKED && this.#wishOrdinal === ordinal && this.#index.isBelow(ordinal, key);
-    return isNeedless ? this.#arrive(ordinal + 1, LOWER_BOUND) : step;
+    const isBelow = step === BLOCKED && this.#wishOrdinal === ordinal && this.#index.isBelow(ordinal, key);
+    return isBelow ? this.#arrive(ordinal + 1, LOWER_BOUND) : step;
   }
 
   seekBefore(key: Uint8Array): Step {
@@ -260,7 +262,10 @@ export class SstCursor implements BlockCursor {
    * `signal` ends that read, and not the cursor.
    */
   prefetch(signal?: AbortSignal): void {
-    if (this.#loads === 0) this.#ahead.prefetch(this.#ordinal, signal);
+    if (this.#loads > 0) return;
+    if (this.#block !== undefined && !this.#waiting && !this.#ahead.holds(this.#ordinal))
+      this.#ahead.prefetchBehind(this.#ordinal, this.#direction, (next) => this.#isWanted(next), signal);
+    else this.#ahead.prefetch(this.#ordinal, signal);
   }
 
   /** Has the next load take about so many blocks, not one: for a scan that has come through as many in other files. */
@@ -342,23 +347,23 @@ export class SstCursor implements BlockCursor {
     this.#waiting = false;
     this.#isPassing = false;
     this.#picked = undefined;
+    this.#direction = begin === LAST || begin === BEFORE ? -1 : 1;
     for (;;) {
       if (ordinal < this.#firstBlock || ordinal >= this.#endBlock) return this.#leave(ordinal);
-      const backward = wish === LAST || wish === BEFORE;
-      if (this.#ahead.isTooNew(ordinal)) skipped += TOO_NEW_SHARE;
+      if (this.#ahead.isNeedless(ordinal)) skipped += NEEDLESS_SHARE;
       else if (this.#mayShow(ordinal)) {
         const block = ordinal === this.#ordinal ? this.#block : this.#resident(ordinal);
         if (block === undefined) return this.#wait(ordinal, wish);
         if (ordinal !== this.#ordinal) this.#enter(ordinal, block);
-        const row = this.#visible(block, this.#find(block, wish), backward ? -1 : 1);
+        const row = this.#visible(block, this.#find(block, wish), this.#direction);
         if (row >= this.#rowStart && row < this.#rowEnd) return this.#show(block, row);
       } else {
         this.blocksSkipped += 1;
         skipped += 1;
         this.#onSkip?.(ordinal);
       }
-      ordinal += backward ? -1 : 1;
-      wish = backward ? LAST : FIRST;
+      ordinal += this.#direction;
+      wish = this.#direction === 1 ? FIRST : LAST;
       if (skipped >= SKIPPED_BLOCKS_MAX) {
         this.#isPassing = true;
         return this.#wait(ordinal, wish);
@@ -466,17 +471,17 @@ export class SstCursor implements BlockCursor {
     return ordinal < this.#index.find(start, Number.POSITIVE_INFINITY);
   }
 
+  #isWanted(ordinal: number): boolean {
+    if (ordinal < this.#firstBlock || ordinal >= this.#endBlock) return false;
+    return !this.#isBeyond(ordinal) && !this.#ahead.isNeedless(ordinal) && this.#mayShow(ordinal);
+  }
+
   #fetch(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
-    const direction = this.#wish === LAST || this.#wish === BEFORE ? -1 : 1;
+    const direction = this.#direction;
     const movesOn =
       (this.#wish === FIRST || this.#wish === LAST) && direction * (ordinal - this.#ordinal) > 0;
     const from = movesOn ? this.#ordinal : undefined;
-    const isWanted = (next: number): boolean =>
-      next >= this.#firstBlock &&
-      next < this.#endBlock &&
-      !this.#isBeyond(next) &&
-      !this.#ahead.isTooNew(next) &&
-      this.#mayShow(next);
+    const isWanted = (next: number): boolean => this.#isWanted(next);
     const needsNext =
       this.#wish === LOWER_BOUND && this.#index.isFollowedBy(ordinal, this.#wishKey) && isWanted(ordinal + 1);
     return this.#ahead.load(ordinal, direction, from, needsNext, isWanted, signal);

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   DELETE,
+  END,
   encodeSst,
   MERGE,
   MergingCursor,
@@ -195,7 +196,7 @@ describe('blocks that are later than what is needed', () => {
         async (rows, asOf, reverse, blockBytes) => {
           const { bytes } = encodeSst(rows, { blockBytes });
           const sst = await Sst.open(sourceOf(bytes), { size: bytes.length });
-          const cursor = sst.cursor({ neededUpTo: asOf });
+          const cursor = sst.cursor({ needed: { upTo: asOf } });
           expect(needed(await visited(cursor, asOf, reverse), asOf)).toEqual(needed(rows, asOf));
           expect(cursor.blocksRead).toBeLessThanOrEqual(
             sst.blockTable().filter(({ minTimestamp }) => minTimestamp <= asOf).length,
@@ -203,6 +204,29 @@ describe('blocks that are later than what is needed', () => {
           expect(cursor.blocksSkipped).toBe(0);
         },
       ),
+    );
+  });
+
+  it.each([
+    ['above', 'timestamp', 'maxTimestamp'],
+    ['endsAbove', 'endTimestamp', 'maxEndTimestamp'],
+  ] as const)('… as are those that are earlier: %s', async (bound, ofRow, ofBlock) => {
+    await fc.assert(
+      fc.asyncProperty(rowsArbitrary(), fc.nat(), fc.integer({ min: -1, max: 0 }), async (rows, at, off) => {
+        const time = (rows[at % rows.length]?.[ofRow] ?? 0) + off;
+        const { bytes } = encodeSst(rows, { blockBytes: 30 });
+        const sst = await Sst.open(sourceOf(bytes), { size: bytes.length });
+        const cursor = sst.cursor({ needed: { [bound]: time } });
+        let shown = 0;
+        for (
+          let step = cursor.seekFirst();
+          step !== END;
+          step = step === ROW ? cursor.next() : await cursor.load()
+        )
+          if (step === ROW && cursor[ofRow] > time) shown += 1;
+        expect(shown).toBe(rows.filter((row) => (row[ofRow] ?? NEVER) > time).length);
+        expect(cursor.blocksRead).toBe(sst.blockTable().filter((block) => block[ofBlock] > time).length);
+      }),
     );
   });
 

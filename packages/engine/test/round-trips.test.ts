@@ -1,0 +1,238 @@
+/** What reads of a store that has aged wait for, one after the other, and what they leave where it is. */
+import { abortable } from '@clortho/base';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { type FamilyOptions, type OpenOptions, type Operation, open } from '../src/index.ts';
+import { codeOf, rowsOf, text } from './support/answers.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
+import { noise } from './support/noise.ts';
+import { inRounds, sumOf } from './support/rounds.ts';
+
+const LOG = { kind: 'log', log: { windowMs: 1 } } as const;
+const keyOf = (number: number): string => `k${100_000 + number}`;
+const timeOf = (commit: number): number => 1000 * (commit + 1);
+const puts = (numbers: readonly number[]): Operation[] =>
+  numbers.map((number) => ({ type: 'put', key: keyOf(number), value: noise(number, 100), family: 'f' }));
+const from = (first: number, length: number, step = 1): number[] =>
+  Array.from({ length }, (_, at) => first + at * step);
+
+/** Returns the writer of so many commits, a millisecond apart, and a way to handles that read from far away. */
+async function aged(
+  family: FamilyOptions,
+  commits: number,
+  batchOf: (commit: number) => Operation[],
+  fileBytes?: number,
+) {
+  const backends = newBackends();
+  const options = {
+    ...backends,
+    time: 'external',
+    compaction: 'manual',
+    families: { f: family },
+    tuning: { threads: 0, headFileBytes: 0, blockBytes: 1000, fileBytes },
+  } satisfies OpenOptions;
+  const writer = await open('memory:', options);
+  onTestFinished(() => writer.close());
+  for (let commit = 0; commit < commits; commit += 1)
+    await writer.write(batchOf(commit), { timestamp: timeOf(commit) });
+  const newReader = async (more: OpenOptions = {}, failing?: number) => {
+    const { objects, rounds } = inRounds(backends.objects, failing);
+    const store = await open('memory:', { ...options, objects, ...more });
+    onTestFinished(() => store.close());
+    return { store, reader: store.family('f'), rounds };
+  };
+  return { options, writer, newReader, counters: backends.objects.counters };
+}
+
+describe('a get of a key with operands in many runs', () => {
+  const RUNS = 40;
+  const withPutAt = (put: number) =>
+    aged({ ...LOG, merge: 'append' }, RUNS, (commit) => [
+      { type: commit === put ? 'put' : 'merge', key: 'k', value: `${commit},`, family: 'f' },
+    ]);
+  const valueFrom = (first: number): string => `${from(first, RUNS - first).join()},`;
+
+  it.each([0, undefined])('asks them together, each once: cacheBytes=%s', async (cacheBytes) => {
+    const { reader, rounds } = await (await withPutAt(0)).newReader({ cacheBytes });
+    expect(text(await reader.get('k'))).toBe(valueFrom(0));
+    expect(sumOf(rounds)).toBe(2 * RUNS);
+    expect(rounds.length).toBeLessThan(RUNS / 3);
+  });
+
+  it('asks none below a put, once they are open', async () => {
+    const { reader, rounds } = await (await withPutAt(RUNS - 4)).newReader({ cacheBytes: 0 });
+    await reader.get('k', { asOf: timeOf(RUNS - 5) });
+    await reader.get('k');
+    rounds.length = 0;
+    expect(text(await reader.get('k'))).toBe(valueFrom(RUNS - 4));
+    expect(rounds).toEqual([1, 3]);
+  });
+
+  it('asks none below a fold that is known', async () => {
+    const { writer, newReader } = await withPutAt(0);
+    const { store, reader } = await newReader();
+    await reader.get('k');
+    for (const commit of [RUNS, RUNS + 1])
+      await writer.family('f').merge('k', '+', { timestamp: timeOf(commit) });
+    const before = (await store.stats()).blockCache.hits;
+    expect(text(await reader.get('k', { atLeast: 'latest' }))).toBe(`${valueFrom(0)}++`);
+    expect((await store.stats()).blockCache.hits - before).toBe(1);
+  });
+
+  it('gives up what it has asked for in vain', async () => {
+    const { options } = await aged({ ...LOG, merge: 'append' }, 8, (commit) => [
+      { type: commit === 6 ? 'put' : 'merge', key: 'k', value: `${commit}`, family: 'f' },
+      ...from(0, 50).map(
+        (number) => ({ type: 'merge', key: keyOf(number), value: 'v', family: 'f' }) as const,
+      ),
+    ]);
+    let answered = Number.POSITIVE_INFINITY;
+    const hanging: (AbortSignal | undefined)[] = [];
+    const objects = hookedObjects(options.objects, (_, __, signal) => {
+      if (answered-- > 0) return undefined;
+      hanging.push(signal);
+      return abortable(new Promise<void>(() => undefined), signal);
+    });
+    await using store = await open('memory:', { ...options, objects, cacheBytes: 0 });
+    await store.get(keyOf(0), { family: 'f' });
+    answered = 2;
+    expect(text(await store.get('k', { family: 'f' }))).toBe('67');
+    expect(hanging.map((signal) => signal?.aborted)).toEqual([true, true, true, true]);
+
+    // … and all, where it is given up itself.
+    answered = 1;
+    const stop = new AbortController();
+    const reading = codeOf(() => store.getMany(['k'], { family: 'f', signal: stop.signal }));
+    await vi.waitUntil(() => hanging.length === 9);
+    stop.abort();
+    expect(await reading).toBe('CLORTHO_ABORTED');
+    expect(hanging.filter((signal) => signal?.aborted !== true)).toEqual([]);
+  });
+
+  it('asks no further where most rows are puts', async () => {
+    const { newReader } = await aged({ ...LOG, merge: 'append' }, 8, (commit) => [
+      { type: commit % 2 === 0 ? 'put' : 'merge', key: 'k', value: `${commit}`, family: 'f' },
+      { type: 'merge', key: 'other', value: 'v', family: 'f' },
+      ...puts(from(0, 3)),
+    ]);
+    const { reader, rounds } = await newReader({ cacheBytes: 0 });
+    await reader.get('other');
+    rounds.length = 0;
+    expect(text(await reader.get('k'))).toBe('67');
+    expect(rounds).toEqual([1, 1]);
+  });
+
+  it('fails only by what it has come to', async () => {
+    const { newReader } = await withPutAt(0);
+    const outcomes = new Set<string | undefined>();
+    for (let failing = 1; failing < 2 * RUNS; failing += 3) {
+      const { reader } = await newReader({}, failing);
+      outcomes.add(await reader.get('k').then(text, (error: Error) => error.message));
+      expect(text(await reader.get('k'))).toBe(valueFrom(0));
+    }
+    expect(outcomes).toEqual(new Set(['refused', valueFrom(0)]));
+  });
+});
+
+describe('rows that are over', () => {
+  const [COMMITS, ROWS] = [30, 100];
+  const ascending = (commit: number): Operation[] => puts(from(commit * ROWS, ROWS));
+
+  it.each([false, true])('by their time to live are not fetched: merged=%s', async (isMerged) => {
+    const { writer, newReader, counters } = await aged({ ttlMs: 2 }, COMMITS, ascending);
+    if (isMerged) await writer.compact();
+    for (const commit of [COMMITS - 1, COMMITS / 2]) {
+      const { reader, rounds } = await newReader();
+      const before = counters.bytesGot;
+      const [first] = await rowsOf(reader.scan({ asOf: timeOf(commit), limit: 1 }));
+      expect(first).toMatch(keyOf((commit - 1) * ROWS));
+      expect(rounds.length).toBeLessThanOrEqual(2);
+      expect(counters.bytesGot - before).toBeLessThan(4 * ROWS * 100);
+    }
+  });
+
+  it('by their time to live are not looked up, and the others are, to their last microsecond', async () => {
+    const { reader, rounds } = await (await aged({ ttlMs: 2 }, COMMITS, ascending)).newReader();
+    expect(await reader.get(keyOf(0), { asOf: timeOf(2) })).toBeUndefined();
+    expect(rounds).toEqual([]);
+    expect(await reader.get(keyOf(0), { asOf: timeOf(2) - 1 })).toEqual(noise(0, 100));
+    expect(await rowsOf(reader.scan({ asOf: timeOf(2) - 1 }))).toHaveLength(2 * ROWS);
+  });
+
+  it('by their time to live fill files of Current that are not opened', async () => {
+    const { writer, newReader } = await aged({ ttlMs: 2 * COMMITS }, COMMITS, ascending, 10_000);
+    await writer.compact();
+    await writer.write(puts([COMMITS * ROWS]), { timestamp: timeOf(4 * COMMITS) });
+    const { reader, rounds } = await newReader();
+    expect(await rowsOf(reader.scan())).toHaveLength(1);
+    expect(rounds).toEqual([1]);
+  });
+
+  it('by their time to live still count where an operand came in time', async () => {
+    const { newReader } = await aged({ ttlMs: 2, merge: 'append' }, 6, (commit) => [
+      { type: 'merge', key: 'k', value: `${commit}`, family: 'f' },
+    ]);
+    expect(text(await (await newReader()).reader.get('k'))).toBe('012345');
+    expect(await rowsOf((await newReader()).reader.scan())).toEqual(['k=012345']);
+  });
+
+  it('by a delete are not fetched out of History', async () => {
+    const { writer, newReader } = await aged({}, COMMITS, (commit) => [
+      { type: 'deleteRange', start: 'k', end: keyOf(commit * ROWS), family: 'f' },
+      ...ascending(commit),
+    ]);
+    await writer.compact();
+    const { reader, rounds } = await newReader();
+    const [first] = await rowsOf(reader.scan({ asOf: timeOf(20), limit: 1 }));
+    expect(first).toMatch(keyOf(20 * ROWS));
+    expect(sumOf(rounds)).toBeLessThanOrEqual(4);
+    expect(await rowsOf(reader.scan({ asOf: timeOf(21) - 1 }))).toHaveLength(ROWS);
+  });
+});
+
+it('who follows a log takes each small file in one request, and who looks for a key takes its tail first', async () => {
+  const { newReader } = await aged(LOG, 3, (commit) => puts(from(commit * 50, 50)));
+  const following = await newReader();
+  expect(await rowsOf(following.reader.scan({ gte: keyOf(100) }))).toHaveLength(50);
+  expect(following.rounds).toEqual([1]);
+  const looking = await newReader();
+  await looking.reader.get(keyOf(100));
+  expect(looking.rounds).toEqual([1, 1]);
+});
+
+it.each([false, true])(
+  'a scan that comes from another shard does not wait for run after run: reverse=%s',
+  async (reverse) => {
+    const [RUNS, ROWS, SHARDS] = [20, 400, 4];
+    const { writer, newReader } = await aged(LOG, RUNS, (commit) => puts(from(commit, ROWS, RUNS)));
+    for (let shard = 1, last = 0; shard < SHARDS; shard += 1)
+      last = (await writer.splitShard(last, keyOf((shard * RUNS * ROWS) / SHARDS + 70))).right;
+    const { reader, rounds } = await newReader();
+    expect(await rowsOf(reader.scan({ reverse }))).toHaveLength(RUNS * ROWS);
+    expect(rounds.length).toBeLessThan(2 * RUNS);
+  },
+);
+
+it('puts that wait for each other read their conditions together', async () => {
+  const { store, reader, rounds } = await (await aged({}, 1, () => puts(from(0, 1000)))).newReader();
+  await reader.get(keyOf(0));
+  rounds.length = 0;
+  const putOf = (number: number, at: number) =>
+    store.put(keyOf(number), 'v', { family: 'f', ifVersion: timeOf(0), timestamp: timeOf(at + 1) });
+  await Promise.all(from(50, 18, 50).map(putOf));
+  expect(sumOf(rounds)).toBe(18);
+  expect(rounds.length).toBeLessThanOrEqual(3);
+});
+
+it('a small file that came damaged is fetched again', async () => {
+  const { options } = await aged(LOG, 1, () => puts(from(0, 50)));
+  let requests = 0;
+  const far = hookedObjects(options.objects, () => undefined);
+  const get: typeof far.get = async (key, range) => {
+    const bytes = await far.get(key, range);
+    const isFirst = key.startsWith('sst/') && ++requests === 1;
+    return isFirst ? bytes?.map((byte, at) => (at === 2000 ? ~byte : byte)) : bytes;
+  };
+  await using store = await open('memory:', { ...options, objects: { ...far, get } });
+  expect(await rowsOf(store.scan({ family: 'f' }))).toHaveLength(50);
+  expect(requests).toBeGreaterThan(1);
+});
