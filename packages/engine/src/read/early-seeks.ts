@@ -88,7 +88,7 @@ export class EarlySeeks {
     const load = async (): Promise<void> => {
       if (cursor.seek(this.#key, this.#asOf) === BLOCKED) await cursor.load(this.#ending.signal);
     };
-    const done = (): void => void this.#loads.delete(cursor);
-    this.#loads.set(cursor, load().then(done, done));
+    const forget = (): void => void this.#loads.delete(cursor);
+    this.#loads.set(cursor, load().then(forget, forget));
   }
 }
