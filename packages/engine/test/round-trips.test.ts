@@ -1,7 +1,14 @@
 /** What reads of a store that has aged wait for, one after the other, and what they leave where it is. */
 import { abortable } from '@clortho/base';
+import type { ObjectStore } from '@clortho/object-store';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type FamilyOptions, type OpenOptions, type Operation, open } from '../src/index.ts';
+import {
+  type FamilyOptions,
+  type OpenOptions,
+  type Operation,
+  open,
+  type ScanOptions,
+} from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
@@ -121,6 +128,26 @@ describe('a get of a key with operands in many runs', () => {
     expect(rounds).toEqual([1, 1]);
   });
 
+  it('leaves no request behind that later reads would wait for in vain', async () => {
+    const { options } = await aged({ ...LOG, merge: 'append' }, 3, (commit) => [
+      { type: commit === 1 ? 'put' : 'merge', key: 'k', value: `${commit}`, family: 'f' },
+      { type: 'merge', key: `k${commit}`, value: 'v', family: 'f' },
+      { type: 'merge', key: 'a', value: 'v', family: 'f' },
+    ]);
+    const files = new Set<string>();
+    const objects = hookedObjects(options.objects, (_, key, signal) => {
+      const isNew = key.startsWith('sst/') && !files.has(key);
+      if (!isNew || files.add(key).size < 3) return undefined;
+      return abortable(new Promise<void>(() => undefined), signal);
+    });
+    await using store = await open('memory:', { ...options, objects });
+    expect(text(await store.get('k', { family: 'f' }))).toBe('12');
+    expect(files.size).toBe(3);
+    const read = () => store.get('k0', { family: 'f', signal: AbortSignal.timeout(200) });
+    expect(await codeOf(read)).toBe('CLORTHO_ABORTED');
+    expect(text(await read())).toBe('v');
+  });
+
   it('fails only by what it has come to', async () => {
     const { newReader } = await withPutAt(0);
     const outcomes = new Set<string | undefined>();
@@ -212,6 +239,64 @@ it.each([false, true])(
   },
 );
 
+describe.each([false, true])('a scan with a limit: reverse=%s', (reverse) => {
+  const [RUNS, ROWS] = [20, 2000];
+  const interleaved = () => aged(LOG, RUNS, (commit) => puts(from(commit, ROWS, RUNS)));
+  const behind = (rows: number) => (reverse ? { lt: keyOf(RUNS * ROWS - rows) } : { gte: keyOf(rows) });
+
+  it.each([100, 1000])('asks all runs at once for their share of a page of %d', async (limit) => {
+    const PAGES = 5;
+    const { newReader, counters } = await interleaved();
+    const { reader, rounds } = await newReader();
+    await rowsOf(reader.scan({ reverse, limit: 1 }));
+    rounds.length = 0;
+    const before = counters.bytesGot;
+    for (let page = 0; page < PAGES; page += 1)
+      expect(await rowsOf(reader.scan({ ...behind(page * limit), reverse, limit }))).toHaveLength(limit);
+    expect(rounds.length).toBeLessThanOrEqual(2 * PAGES);
+    expect(counters.bytesGot - before).toBeLessThan(2 * PAGES * limit * 110);
+  });
+
+  it('takes the blocks of one file with its seek', async () => {
+    const { reader, rounds } = await (await aged({}, 1, () => puts(from(0, ROWS)))).newReader();
+    expect(await rowsOf(reader.scan({ gte: keyOf(5), lt: keyOf(1995), reverse, limit: 500 }))).toHaveLength(
+      500,
+    );
+    expect(rounds).toEqual([1, 1]);
+  });
+
+  it('reads nothing for it beyond its range, and nothing for one that is a precaution', async () => {
+    const { newReader, counters } = await interleaved();
+    const bytesOf = async (options: ScanOptions): Promise<number> => {
+      const { reader } = await newReader();
+      const before = counters.bytesGot;
+      await using scan = reader.scan({ ...options, reverse });
+      await scan.next();
+      return counters.bytesGot - before;
+    };
+    const few = { gte: keyOf(1004), lt: keyOf(1008) };
+    expect(await bytesOf({ ...few, limit: 10_000 })).toBe(await bytesOf(few));
+    expect(await bytesOf({ ...behind(1000), limit: 100_000 })).toBe(
+      await bytesOf({ ...behind(1000), limit: 4 }),
+    );
+  });
+
+  it('waits about as often as without one where most rows are deleted', async () => {
+    const { newReader } = await aged(LOG, 2, (commit) =>
+      commit === 0
+        ? puts(from(0, 10_000))
+        : from(200, 9600).map((number) => ({ type: 'del', key: keyOf(number), family: 'f' })),
+    );
+    const roundsOf = async (limit?: number): Promise<number> => {
+      const { reader, rounds } = await newReader();
+      let rows = 0;
+      for await (const _ of reader.scan({ reverse, limit })) if (++rows === 300) break;
+      return rounds.length;
+    };
+    expect(await roundsOf(300)).toBeLessThanOrEqual((await roundsOf()) + 2);
+  });
+});
+
 it('puts that wait for each other read their conditions together', async () => {
   const { store, reader, rounds } = await (await aged({}, 1, () => puts(from(0, 1000)))).newReader();
   await reader.get(keyOf(0));
@@ -235,4 +320,47 @@ it('a small file that came damaged is fetched again', async () => {
   await using store = await open('memory:', { ...options, objects: { ...far, get } });
   expect(await rowsOf(store.scan({ family: 'f' }))).toHaveLength(50);
   expect(requests).toBeGreaterThan(1);
+});
+
+describe('answers that were damaged on the way', () => {
+  /** Returns a handle to operands in three runs, to which the first answer about each file comes as `spoil` makes it. */
+  async function spoilt(spoil: (bytes: Uint8Array) => Uint8Array) {
+    const { options } = await aged({ ...LOG, merge: 'append' }, 3, (commit) => [
+      { type: 'merge', key: 'k', value: `${commit}`, family: 'f' },
+    ]);
+    const files = new Set<string>();
+    const get: ObjectStore['get'] = async (key, range) => {
+      const isFirst = key.startsWith('sst/') && !files.has(key) && files.add(key);
+      const bytes = await options.objects.get(key, range);
+      return isFirst ? spoil(bytes) : bytes;
+    };
+    const lost: string[] = [];
+    const store = await open('memory:', {
+      ...options,
+      objects: { ...options.objects, get },
+      cacheBytes: 0,
+      tableBytes: 0,
+      onEvent: (event) => void (event.type === 'objectLost' && lost.push(event.object)),
+    });
+    onTestFinished(() => store.close());
+    return { reader: store.family('f'), files, lost, objects: options.objects };
+  }
+
+  it('do not fail a read, though they are of several files', async () => {
+    const { reader } = await spoilt((bytes) =>
+      bytes.map((byte, at) => (at === bytes.length - 20 ? ~byte : byte)),
+    );
+    expect(text(await reader.get('k'))).toBe('012');
+  });
+
+  it('do not keep a loss from being told', async () => {
+    const { reader, files, lost, objects } = await spoilt((bytes) => bytes.subarray(1));
+    expect(text(await reader.get('k'))).toBe('012');
+    const [gone] = [...files] as [string];
+    lost.length = 0;
+    await objects.delete([gone]);
+    for (let reads = 0; reads < 2; reads += 1)
+      expect(await codeOf(() => reader.get('k'))).toBe('CLORTHO_CORRUPT');
+    expect(lost).toEqual([gone]);
+  });
 });

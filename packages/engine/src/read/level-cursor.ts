@@ -63,6 +63,8 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   #filesLeft = 0;
   #blocksPassed = 0;
   #isResuming = false;
+  /** What it was told to {@link expect} before it came into a file. */
+  #rowsExpected = 0;
 
   /** `files` are in key order and disjoint. `counts` grows as files are left. */
   constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, cursors: FileCursors) {
@@ -86,6 +88,18 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   /** How many files lie ahead, which no move has come to. */
   get filesAhead(): number {
     return Math.max(0, this.#forward ? this.#files.length - 1 - this.#index : this.#index);
+  }
+
+  /** As {@link SstCursor.rowsAhead}. Files are taken to be like the one in the middle: there may be thousands. */
+  get rowsAhead(): number {
+    const file = this.#files[this.#index];
+    if (file === undefined) return 0;
+    const { filesAhead } = this;
+    const middle = this.#files[
+      this.#index + (this.#forward ? 1 : -1) * Math.ceil(filesAhead / 2)
+    ] as FileEntry;
+    this.#cursor?.limitReadAhead(this.#readAheadBytesMax, this.#readAheadWithin);
+    return (this.#cursor?.rowsAhead ?? file.rows) + filesAhead * middle.rows;
   }
 
   seekFirst(): Step {
@@ -136,6 +150,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     const next = this.#filesLeft > 1 ? this.#files[this.#index + (this.#forward ? 1 : -1)] : undefined;
     if (next !== undefined) this.#tables.openAhead(next, signal, this.#cursors.needsAll(next));
     if (this.#cursor !== undefined) {
+      if (this.#rowsExpected > 0) this.expect(this.#rowsExpected, signal);
       return this.#arrive(await this.#toldOfReadAhead(this.#cursor).load(signal));
     }
     const file = this.#files[this.#index] as FileEntry;
@@ -146,6 +161,12 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   /** As {@link SstCursor.prefetch}, within the file under the cursor. */
   prefetch(signal?: AbortSignal): void {
     if (this.#cursor !== undefined) this.#toldOfReadAhead(this.#cursor).prefetch(signal);
+  }
+
+  /** As {@link SstCursor.expect}, within the file under the cursor, or the one that it waits for. */
+  expect(rows: number, signal?: AbortSignal): boolean {
+    this.#rowsExpected = this.#cursor === undefined ? rows : 0;
+    return this.#cursor !== undefined && this.#toldOfReadAhead(this.#cursor).expect(rows, signal);
   }
 
   /** As {@link SstCursor.limitReadAhead}, in every file. */

@@ -115,7 +115,8 @@ export class RangeScan {
   /** How many shards of the view, in the order of the scan, are done. */
   #done = 0;
   #shard: ShardScan | undefined;
-  #restarts = 0;
+  /** Why it has started over since it last got any further. */
+  #restarts: string[] | undefined;
   /** A load that was begun ahead. */
   #loading: Promise<void> | undefined;
 
@@ -227,6 +228,7 @@ export class RangeScan {
       this.#rest = this.#range;
       return;
     }
+    this.#restarts ??= [];
     this.#view = await viewAfter(
       this.#context.source,
       error,
@@ -234,7 +236,6 @@ export class RangeScan {
       this.#restarts,
       this.#options.signal,
     );
-    this.#restarts += 1;
   }
 
   /** Returns rows, `undefined` at the end, or BLOCKED: a load was begun, or others have to get their turn. */
@@ -305,7 +306,7 @@ export class RangeScan {
         ? keyInterval(start, new Uint8Array(last))
         : keyInterval(keySuccessor(last), end);
     this.#rowsMax = Math.min(GROWTH * this.#rowsMax, CHUNK_ROWS);
-    this.#restarts = 0;
+    this.#restarts = undefined;
     if (this.#rows.length > 0) this.#beginningsLeft = 0;
   }
 
@@ -319,14 +320,14 @@ export class RangeScan {
     const rest = intersectIntervals(this.#rest, reached);
     if (rest.start === start && rest.end === end) return;
     this.#rest = rest;
-    this.#restarts = 0;
+    this.#restarts = undefined;
   }
 
   /** Begins to load what the scan is blocked on, unless that was begun already. */
   #load(): void {
     if (this.#loading !== undefined || this.#shard === undefined) return;
     this.#enterView();
-    const work = this.#shard.load(this.#options.signal);
+    const work = this.#shard.load(this.#left, this.#options.signal);
     // What it failed with stays until it is asked for.
     const finish = async (): Promise<void> => {
       await work;
@@ -353,7 +354,7 @@ export class RangeScan {
       );
       // What a pruned scan does not show may be there all the same.
       this.#shard = new ShardScan(range, this.#options.prune === undefined ? this.#context.gaps : undefined);
-      if (this.#restarts === 0) this.#shard.resumeReadAhead(this.#blocksAhead());
+      if (this.#restarts === undefined) this.#shard.resumeReadAhead(this.#blocksAhead());
       return this.#shard;
     }
     return undefined;

@@ -276,7 +276,7 @@ export class Reader {
     let view = await this.#viewFor(options);
     const family = this.#context.family(options.family);
     let below = NEVER;
-    for (let restarts = 0; ; restarts += 1) {
+    for (const restarts: string[] = []; ; ) {
       const state = stateOf(view, key);
       try {
         for await (const entry of this.#historyIn(state, family, key, options, below)) {
@@ -284,7 +284,7 @@ export class Reader {
           if (others !== undefined) await abortable(others, options.signal);
           check(options.signal);
           below = entry.timestamp;
-          restarts = 0;
+          restarts.length = 0;
           yield entry;
         }
         return;
@@ -407,7 +407,7 @@ export class Reader {
     let view = this.#viewNow(options) ?? (await this.#viewFor(options));
     const family = this.#context.family(options.family);
     const now = this.#nowOf(family);
-    for (let restarts = 0; ; restarts += 1) {
+    for (const restarts: string[] = []; ; ) {
       try {
         const settled = asOf === undefined ? undefined : await this.#settle(view, options, [key]);
         const state = stateOf(settled?.view ?? view, key);
@@ -534,7 +534,7 @@ export class Reader {
     read: (view: StoreView) => Promise<T>,
   ): Promise<T> {
     let view = first;
-    for (let restarts = 0; ; restarts += 1) {
+    for (const restarts: string[] = []; ; ) {
       try {
         return await read(view);
       } catch (error) {

@@ -81,11 +81,11 @@ export class ShardScan {
     this.#leg.sources.resumeReadAhead(blocks);
   }
 
-  /** Loads what the last fill was blocked on. */
-  load(signal?: AbortSignal): Promise<void> {
-    if (this.#rules !== undefined) return this.#loadRows(signal);
+  /** Loads what the last fill was blocked on, for a scan whose limit leaves so many rows. */
+  load(rowsLeft: number = Number.POSITIVE_INFINITY, signal?: AbortSignal): Promise<void> {
+    if (this.#rules !== undefined) return this.#loadRows(rowsLeft, signal);
     // A cursor must not be let go of while it loads, and who starts over must not find the load of range deletes that is about to fail.
-    return allEnded([this.#loadRules(signal), this.#loadRows(signal)]);
+    return allEnded([this.#loadRules(signal), this.#loadRows(rowsLeft, signal)]);
   }
 
   /** Returns the key that comes next, a copy; `undefined` where that is not known yet. */
@@ -176,10 +176,10 @@ export class ShardScan {
     this.#leg = leg;
   }
 
-  async #loadRows(signal: AbortSignal | undefined): Promise<void> {
+  async #loadRows(rowsLeft: number, signal: AbortSignal | undefined): Promise<void> {
     const leg = this.#leg;
     if (leg.step !== BLOCKED) return;
-    leg.sources.willLoad(leg.interval, signal);
+    leg.sources.willLoad(leg.interval, rowsLeft, signal);
     leg.step = await leg.cursor.load(signal);
   }
 

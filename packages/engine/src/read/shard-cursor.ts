@@ -30,6 +30,8 @@ const AT_ONCE_MAX = 32;
 /** A scan that has loaded so often, or has come through blocks of all inputs in another shard, is taken for a long one: from then on, with every load, so many inputs may ask for what they need next. */
 const PREFETCH_FROM_LOADS = 12;
 const PREFETCHES_PER_LOAD = 32;
+/** A limit of more rows is taken for a precaution, and not for what the scan will come to. */
+const EXPECTED_ROWS_MAX = 65_536;
 
 const NO_FILES: readonly FileEntry[] = [];
 const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
@@ -102,6 +104,8 @@ export class ShardCursor {
   /** How often it was blocked, and how often inputs were told to prefetch, one after the other. */
   #loads = 0;
   #prefetches = 0;
+  /** How many reads were asked for by the limit: to come to one of them is no sign of a long scan. */
+  #loadsExpected = 0;
   #isLong = false;
   readonly #tables: Tables;
   readonly #report: PruneReport;
@@ -150,13 +154,14 @@ export class ShardCursor {
     this.#isLong = true;
   }
 
-  /** Is told before every load. A merge waits for one input at a time: the others would each make it wait in turn. */
-  willLoad(interval: KeyInterval, signal: AbortSignal | undefined): void {
+  /** Is told before every load, and how many rows the limit leaves. A merge waits for one input at a time: the others would each make it wait in turn. */
+  willLoad(interval: KeyInterval, rowsLeft: number, signal: AbortSignal | undefined): void {
     const [inputs, tables] = [this.#inputs, this.#tables];
     if (this.#loads === 0)
       for (const input of inputs) input.limitReadAhead(tables.readAheadShare(inputs.length), interval);
     this.#loads += 1;
-    this.#isLong ||= this.#loads >= PREFETCH_FROM_LOADS;
+    if (!this.#isLong && rowsLeft <= EXPECTED_ROWS_MAX) this.#expect(rowsLeft, signal);
+    this.#isLong ||= this.#loads >= PREFETCH_FROM_LOADS + this.#loadsExpected;
     if (!this.#isLong || inputs.length === 1) return;
     for (let left = Math.min(inputs.length, PREFETCHES_PER_LOAD); left > 0 && tables.mayReadEarly; left -= 1)
       inputs[this.#prefetches++ % inputs.length]?.prefetch(signal);
@@ -170,6 +175,18 @@ export class ShardCursor {
         input.release();
         if (this.#range.pruning !== undefined) this.#report.filesRead -= input.filesAhead;
       }
+    }
+  }
+
+  /** Tells each input its share of so many rows, by what it has ahead, and a standard deviation more. */
+  #expect(rows: number, signal: AbortSignal | undefined): void {
+    if (this.#range.pruning !== undefined) return;
+    const ahead = this.#inputs.map((input) => input.rowsAhead);
+    const all = ahead.reduce((sum, each) => sum + each, 0);
+    for (const [at, input] of this.#inputs.entries()) {
+      const share = (ahead[at] as number) / Math.max(1, all);
+      const own = Math.floor(rows * share + Math.sqrt(rows * share * (1 - share)));
+      if (input.expect(own, signal)) this.#loadsExpected += 1;
     }
   }
 

@@ -3,7 +3,7 @@
  *
  *     a file is gone      the newest view still lists it     CLORTHO_CORRUPT
  *                         it was replaced                    again on that view; after eight times CLORTHO_UNAVAILABLE
- *     a file is damaged   once more on the same view: it may have been so on the way, and is not on disk any more
+ *     a file is damaged   once more on the same view for each damage: it may have come so, and is not on disk any more
  *
  * Invariant: a store is never called corrupt because others were faster than its reader.
  */
@@ -20,20 +20,21 @@ export interface NewerViews {
   replace(lost: VanishedFile): Promise<StoreView>;
 }
 
-/** Returns the view on which a read of `view` that has failed starts over, after so many `restarts`; throws if that is not worth it. */
+/** Returns the view on which a read of `view` that has failed starts over; throws if that is not worth it. `restarts` has the reasons so far, and gets this one. */
 export async function viewAfter(
   source: NewerViews,
   error: unknown,
   view: StoreView,
-  restarts: number,
+  restarts: string[],
   signal: AbortSignal | undefined,
 ): Promise<StoreView> {
   if (error instanceof VanishedFile) {
     const newer = await abortable(source.replace(error), signal);
-    if (restarts >= RESTARTS_MAX) throw outrun(error);
+    if (restarts.push(error.message) > RESTARTS_MAX) throw outrun(error);
     return newer;
   }
-  if (restarts === 0 && isClorthoError(error, 'CLORTHO_CORRUPT')) return view;
+  const isNew = isClorthoError(error, 'CLORTHO_CORRUPT') && !restarts.includes(error.message);
+  if (isNew && restarts.push(error.message) <= RESTARTS_MAX) return view;
   throw error;
 }
 

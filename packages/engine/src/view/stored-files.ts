@@ -67,7 +67,9 @@ const BUSY_READS = 32;
 /** See the module. */
 export class StoredFiles {
   readonly #context: StoredFilesContext;
-  readonly #toldLost = new Set<string>();
+  /** Of which files it was told that they are gone, and that they came short: that may have been so on the way only. */
+  readonly #toldGone = new Set<string>();
+  readonly #toldShort = new Set<string>();
   /** Files that are being removed from disk: who wants them meanwhile goes round it. */
   readonly #leaving = new Set<string>();
   readonly #close = new AbortController();
@@ -168,7 +170,8 @@ export class StoredFiles {
   /** Removes files from disk that no view will ask for again. */
   forget(files: Iterable<StoredFile>): void {
     for (const file of files) {
-      this.#toldLost.delete(file.id);
+      this.#toldGone.delete(file.id);
+      this.#toldShort.delete(file.id);
       this.distrust(file);
     }
   }
@@ -184,10 +187,11 @@ export class StoredFiles {
       .catch(ignoreClosed);
   }
 
-  /** Tells, once, of an object that the store needs and that is gone or too short. */
+  /** Tells of an object that the store needs: once that it is gone, and once that it is too short. */
   tellLost(id: string, cause: unknown): void {
-    if (this.#toldLost.has(id)) return;
-    this.#toldLost.add(id);
+    const told = cause instanceof VanishedFile ? this.#toldGone : this.#toldShort;
+    if (told.has(id)) return;
+    told.add(id);
     this.#context.onEvent?.({ type: 'objectLost', object: objectKey(id), cause });
   }
 

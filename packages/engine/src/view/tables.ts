@@ -66,6 +66,8 @@ export class Tables {
   /** The ids of the files that are being opened, and what they will weigh. */
   readonly #opening = new Set<string>();
   #openingBytes = 0;
+  /** Those that were begun ahead, which nobody waits for once a read has given up. */
+  readonly #ahead = new Map<string, AbortController>();
   /** Those that somebody has given up waiting for. */
   readonly #givenUp = new Set<string>();
   #sweptAt = SWEPT_FILES_MIN;
@@ -206,7 +208,10 @@ export class Tables {
       this.#givenUp.delete(file.id);
       return opened.sst();
     } catch (error) {
-      if (signal?.aborted === true) this.#givenUp.add(file.id);
+      if (signal?.aborted === true) {
+        this.#givenUp.add(file.id);
+        this.#ahead.get(file.id)?.abort();
+      }
       throw isClorthoError(error, 'CLORTHO_ABORTED') &&
         signal?.aborted !== true &&
         this.#context.files.closing.aborted
@@ -237,8 +242,15 @@ export class Tables {
   openAhead(file: FileEntry, signal: AbortSignal | undefined, withBlocks = false): void {
     if (this.#opening.size >= OPENINGS_AHEAD_MAX || this.#opening.has(file.id)) return;
     if (this.#find(file) !== undefined || !this.hasRoomFor(file)) return;
+    const stop = new AbortController();
+    this.#ahead.set(file.id, stop);
     // Whoever needs it asks again, and is told what is wrong with it.
-    this.#load(file, signal, this.#context.files.closing, withBlocks).catch(() => undefined);
+    const forget = (): void => void (this.#ahead.get(file.id) === stop && this.#ahead.delete(file.id));
+    const { closing } = this.#context.files;
+    withEither(stop.signal, signal, (either) => this.#load(file, either, closing, withBlocks)).then(
+      forget,
+      forget,
+    );
   }
 
   /**

@@ -99,7 +99,7 @@ async function warmFiles(
   const done = new Set<string>();
   let bytes = 0;
   let view = await source.atLeast({ atLeast: undefined });
-  for (let restarts = 0; ; restarts += 1) {
+  for (const restarts: string[] = []; ; ) {
     const todo = filesOf(view, family, interval).filter(({ id }) => !done.has(id));
     const filesTotal = done.size + todo.length;
     try {

@@ -8,6 +8,8 @@
  * A stretch grows only as its cursor moves on from a block that had to be loaded into one that has to be: seeks, and blocks
  * that are in memory, begin again with one block. So a scan reads at most twice what it needs. One that comes from other files may say how far it has come.
  *
+ * One with a limit may say how far it will go. That makes one stretch larger, and not those behind it: it is mostly short by little.
+ *
  * Once stretches are as large as they get, up to three more are asked for early, so that requests overlap: one more whenever the cursor has to wait, and
  * together no more than a quarter of what it has come through.
  *
@@ -47,6 +49,8 @@ export class ReadAhead {
   bytesMax: number = Number.POSITIVE_INFINITY;
   /** About how many blocks the next stretch has if it begins anew; the one after it has one. */
   firstBlocks = 0;
+  /** About how many blocks the next load brings at least. */
+  expectedBlocks = 0;
   readonly #index: BlockIndex;
   readonly #blocks: BlockReader;
   /** The size of stretches that do not grow; 0 for those that do. */
@@ -141,8 +145,9 @@ export class ReadAhead {
       this.#early?.clear();
     }
     const shared = this.#blocks.sharedStretch(ordinal);
-    if (shared !== undefined) return this.#share(shared, 0, ordinal);
-    const [first, end] = this.#stretchFrom(ordinal, direction, windowBytes, isWanted);
+    if (shared !== undefined) return this.#share(shared, shared.bytes.length, ordinal);
+    const bytes = Math.max(windowBytes, this.#windowFor(this.expectedBlocks));
+    const [first, end] = this.#stretchFrom(ordinal, direction, bytes, isWanted);
     const loading =
       end === first + 1
         ? this.#loadBlock(ordinal, needsNext, windowBytes, signal)
@@ -177,6 +182,25 @@ export class ReadAhead {
   }
 
   /**
+   * Asks for about so many `blocks` behind the one that the cursor is at, if that was in memory or was loaded by a seek, and nothing is asked for yet.
+   * Tells whether it did.
+   */
+  expect(
+    ordinal: number,
+    direction: 1 | -1,
+    blocks: number,
+    isWanted: IsWanted,
+    signal: AbortSignal | undefined,
+  ): boolean {
+    const hasMore = this.holds(ordinal) && (this.#passedBytes > 0 || this.#end - this.#first > 1);
+    if (hasMore || this.#bytesFixed > 0 || (this.#early?.length ?? 0) > 0) return false;
+    this.#direction = direction;
+    this.#isWanted = isWanted;
+    this.#askEarly(ordinal, ordinal + 1, 1, this.#windowFor(blocks), false, signal);
+    return (this.#early?.length ?? 0) > 0;
+  }
+
+  /**
    * Tells whether a cursor is to leap from one block to another; then stretches begin to grow anew. One that has found all in memory so far does, if that block is
    * there as well. Else, through the cache, only over more than a stretch can have: less takes no longer than a request, and would be read ahead and not kept.
    */
@@ -187,6 +211,7 @@ export class ReadAhead {
     if (this.#bytesFixed === 0 && bytes <= this.#blocks.readAheadBytesMax) return false;
     this.#windowBytes = 0;
     this.firstBlocks = 0;
+    this.expectedBlocks = 0;
     return true;
   }
 
@@ -300,7 +325,7 @@ export class ReadAhead {
     this.#hold(stretch.first, stretch.end, stretch.bytes);
     this.#blocks.hold(stretch);
     this.#shared = stretch;
-    this.#windowBytes = Math.max(windowBytes, stretch.bytes.length);
+    this.#windowBytes = Math.max(windowBytes, this.#bytesWithin(ordinal, ordinal + 1));
     return this.block(ordinal) as Block;
   }
 
@@ -345,6 +370,7 @@ export class ReadAhead {
     this.#shared = undefined;
     this.#last = undefined;
     this.firstBlocks = 0;
+    this.expectedBlocks = 0;
     this.#first = first;
     this.#end = end;
     this.#bytes = bytes;
@@ -354,6 +380,11 @@ export class ReadAhead {
   #bytesOf(blocks: number): number {
     const all = this.#index.blocks;
     return blocks === 0 ? 0 : (blocks * this.#index.endAt(all - 1)) / all;
+  }
+
+  /** Returns a window that so many blocks fit into, though they are not all alike. */
+  #windowFor(blocks: number): number {
+    return blocks === 0 ? 0 : Math.min(this.#bytesOf(blocks + 1 / 2), this.#windowBytesMax);
   }
 
   #bytesWithin(first: number, end: number): number {

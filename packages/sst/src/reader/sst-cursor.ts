@@ -30,6 +30,7 @@ import type { MayMatch } from '../collector/collector.ts';
 import { integerAt } from '../column/integers.ts';
 import type { BlockCursor } from '../cursor/block-cursor.ts';
 import { BLOCKED, END, NEVER, PUT, ROW, type Row, type RowKind, type Step } from '../row.ts';
+import type { SstSummary } from '../summary.ts';
 import type { BlockReader } from './block-reader.ts';
 import type { SstCursorOptions } from './cursor-options.ts';
 import { ReadAhead } from './read-ahead.ts';
@@ -66,7 +67,7 @@ export class SstCursor implements BlockCursor {
   readonly #index: BlockIndex;
   readonly #blocks: BlockReader;
   readonly #statistics: FileStatistics;
-  readonly #hasOperands: boolean;
+  readonly #summary: SstSummary;
   readonly #mayMatch: MayMatch | undefined;
   readonly #onSkip: SstCursorOptions['onSkip'];
   readonly #ahead: ReadAhead;
@@ -109,7 +110,7 @@ export class SstCursor implements BlockCursor {
     index: BlockIndex,
     blocks: BlockReader,
     statistics: FileStatistics,
-    hasOperands: boolean,
+    summary: SstSummary,
     options: SstCursorOptions,
     pool: SstCursor[] | undefined,
     poolMax: number,
@@ -117,7 +118,7 @@ export class SstCursor implements BlockCursor {
     this.#index = index;
     this.#blocks = blocks;
     this.#statistics = statistics;
-    this.#hasOperands = hasOperands;
+    this.#summary = summary;
     const { mayMatch, lower, upper, asOf = Number.POSITIVE_INFINITY } = options;
     this.#mayMatch = mayMatch;
     this.#onSkip = options.onSkip;
@@ -146,6 +147,11 @@ export class SstCursor implements BlockCursor {
   /** The ordinal of the block that {@link load} would load; -1 unless the last move was blocked. */
   get awaitedBlock(): number {
     return this.#waiting ? this.#wishOrdinal : -1;
+  }
+
+  /** About how many rows lie ahead of it, within its bounds and those of {@link limitReadAhead}. Throws as a move does. */
+  get rowsAhead(): number {
+    return this.#rowsAheadInBlock() + this.#blocksAhead() * this.#rowsPerBlock;
   }
 
   seekFirst(): Step {
@@ -268,6 +274,29 @@ export class SstCursor implements BlockCursor {
     else this.#ahead.prefetch(this.#ordinal, signal);
   }
 
+  /**
+   * Is told that about so many more rows will be taken. If it is blocked, its load brings their blocks; else it asks for those that it lacks, as
+   * {@link prefetch} does, and returns `true`. Once its reads grow, it leaves them to that. Throws as a move does.
+   */
+  expect(rows: number, signal?: AbortSignal): boolean {
+    const inBlock = this.#rowsAheadInBlock();
+    if (rows <= inBlock || this.#loads > 0) return false;
+    // A seek may come to the last row of its block.
+    const beyond = rows - (this.#isSeeking ? 0 : inBlock);
+    const blocks = Math.min(Math.ceil(beyond / this.#rowsPerBlock), this.#blocksAhead());
+    if (blocks === 0) return false;
+    if (!this.#waiting)
+      return this.#ahead.expect(
+        this.#ordinal,
+        this.#direction,
+        blocks,
+        (next) => this.#isWanted(next),
+        signal,
+      );
+    this.#ahead.expectedBlocks = 1 + blocks;
+    return false;
+  }
+
   /** Has the next load take about so many blocks, not one: for a scan that has come through as many in other files. */
   resumeReadAhead(blocks: number): void {
     this.#ahead.firstBlocks = blocks;
@@ -296,6 +325,32 @@ export class SstCursor implements BlockCursor {
     if (this.#pool.length < this.#poolMax && !this.#pool.includes(this)) this.#pool.push(this);
   }
 
+  get #isSeeking(): boolean {
+    return this.#waiting && (this.#wish === LOWER_BOUND || this.#wish === BEFORE);
+  }
+
+  get #rowsPerBlock(): number {
+    return this.#summary.rows / Math.max(1, this.#index.blocks);
+  }
+
+  /** Of a block that a seek waits for, half. */
+  #rowsAheadInBlock(): number {
+    if (this.#waiting) return this.#rowsPerBlock / (this.#isSeeking ? 2 : 1);
+    if (this.#block === undefined) return 0;
+    return this.#direction === 1 ? this.#rowEnd - 1 - this.#row : this.#row - this.#rowStart;
+  }
+
+  /** Returns how many blocks may have rows for it beyond the one that it is in, or waits for. */
+  #blocksAhead(): number {
+    if (!this.#waiting && this.#block === undefined) return 0;
+    const ordinal = this.#waiting ? this.#wishOrdinal : this.#ordinal;
+    const isForward = this.#direction === 1;
+    const bound = isForward ? this.#aheadWithin?.end : this.#aheadWithin?.start;
+    const own = isForward ? this.#endBlock - 1 : this.#firstBlock;
+    const last = bound === undefined ? own : this.#index.find(bound, Number.POSITIVE_INFINITY);
+    return Math.max(0, isForward ? Math.min(own, last) - ordinal : ordinal - Math.max(own, last));
+  }
+
   /** Returns what the last move came to, for a load that has nothing to complete. */
   #standing(): Step {
     if (this.#isDropped) {
@@ -322,7 +377,7 @@ export class SstCursor implements BlockCursor {
   #blockBefore(asOf: number): number {
     if (this.timestamp > asOf) return this.#index.find(this.#key(), Number.POSITIVE_INFINITY);
     // The index does not tell how far operands reach, and a block that is refused hides nothing.
-    if (this.#hasOperands || this.#mayMatch !== undefined) return this.#ordinal - 1;
+    if (this.#summary.merges > 0 || this.#mayMatch !== undefined) return this.#ordinal - 1;
     return this.#index.find(this.#key(), asOf) + 1;
   }
 

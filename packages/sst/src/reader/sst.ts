@@ -285,7 +285,7 @@ export class Sst {
       this.#tail.index,
       this.#blocks,
       this.#statistics,
-      this.summary.merges > 0,
+      this.summary,
       options ?? {},
       options === undefined ? this.#cursors : undefined,
       CURSORS_KEPT,
