@@ -13,6 +13,12 @@ describe('a misspelt option', () => {
     ifAbsent: (store) => store.write([{ type: 'put', key: 'k', value: 'v' }], { ifAbsent: true } as never),
     ifVersion: (store) => store.del('k', { ifVersion: 1 } as never),
     IfVersion: (store) => store.write([{ type: 'put', key: 'k', value: 'v', IfVersion: 1 } as never]),
+    ifversion: (store) =>
+      store.write([
+        { type: 'put', key: 'a', value: 'v', note: 1 },
+        { type: 'put', key: 'b', value: 'v', note: 2 },
+        { type: 'put', key: 'k', value: 'v', note: 3, ifversion: 1 },
+      ] as never),
     asof: (store) => store.get('k', { asof: 5 } as never),
     atLeast: async (store) => store.peek('k', { atLeast: 'latest' } as never),
     famly: (store) => store.getMany(['k'], { famly: 'x' } as never),

@@ -364,3 +364,45 @@ describe('answers that were damaged on the way', () => {
     expect(lost).toEqual([gone]);
   });
 });
+
+describe('many small files', () => {
+  const FILES = 64;
+  const log = () => aged(LOG, FILES, (commit) => puts(from(commit * 20, 20)));
+
+  it('are warmed together', async () => {
+    const { reader, rounds } = await (await log()).newReader();
+    await reader.warm();
+    expect(Math.max(...rounds)).toBeLessThanOrEqual(32);
+    expect(rounds.length).toBeLessThan(FILES / 4);
+  });
+
+  it('are verified together', async () => {
+    const { store, rounds } = await (await log()).newReader();
+    expect(await store.verify()).toMatchObject({ findings: [], files: FILES });
+    expect(sumOf(rounds)).toBe(FILES);
+    expect(Math.max(...rounds)).toBeLessThanOrEqual(1 + 16);
+    expect(rounds.length).toBeLessThan(FILES / 2);
+  });
+
+  it('are not asked for any more once verifying has failed', async () => {
+    const { options } = await log();
+    const signals: (AbortSignal | undefined)[] = [];
+    const objects = hookedObjects(options.objects, (_, key, signal) => {
+      if (!key.startsWith('sst/')) return undefined;
+      if (signals.push(signal) === 1) throw new Error('refused');
+      return abortable(new Promise<void>(() => undefined), signal);
+    });
+    await using store = await open('memory:', { ...options, objects });
+    await expect(store.verify()).rejects.toThrow('refused');
+    expect(signals.map((signal) => signal?.aborted)).toEqual(Array(1 + 16).fill(true));
+  });
+});
+
+it('a file of which some blocks were read is warmed in one request', async () => {
+  const { reader, rounds } = await (await aged({}, 1, () => puts(from(0, 1000)))).newReader();
+  await reader.getMany(from(0, 20, 50).map(keyOf));
+  rounds.length = 0;
+  await reader.warm();
+  expect(await rowsOf(reader.scan())).toHaveLength(1000);
+  expect(rounds).toEqual([1]);
+});

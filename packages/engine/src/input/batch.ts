@@ -79,6 +79,8 @@ class BatchParser implements ParsedBatch {
   #last: OperationsBuilder | undefined;
   #lastName: string | undefined;
   #expectations: Expectation[] | undefined;
+  /** The names that its operations had, beside the usual ones. */
+  #names: Set<string> | undefined;
 
   constructor(operations: number, familyOf: (name: string | undefined) => Family, memory: BatchMemory) {
     this.operations = operations;
@@ -98,8 +100,7 @@ class BatchParser implements ParsedBatch {
     if (typeof operation !== 'object' || operation === null) {
       throw new ClorthoError('CLORTHO_INVALID', `an operation is an object: found=${String(operation)}`);
     }
-    // Those of one batch are made alike: the first one tells whether a name is misspelt.
-    if (this.#last === undefined) checkNames(operation, 'operation');
+    if (this.#last === undefined || this.#hasNewName(operation)) checkNames(operation, 'operation');
     const { family } = operation;
     switch (operation.type) {
       case 'put': {
@@ -165,6 +166,18 @@ class BatchParser implements ParsedBatch {
     this.#last = target;
     this.#lastName = name;
     return target;
+  }
+
+  /** Tells whether an operation has a name that may be misspelt, and that none before it had. To look all up would take longer than the rest. */
+  #hasNewName(operation: Operation): boolean {
+    for (const name in operation) {
+      if (name === 'type' || name === 'key' || name === 'value' || name === 'family') continue;
+      this.#names ??= new Set();
+      if (this.#names.has(name)) continue;
+      this.#names.add(name);
+      return true;
+    }
+    return false;
   }
 
   #expect(family: Family, key: Uint8Array, { ifAbsent, ifVersion }: PutCondition): void {

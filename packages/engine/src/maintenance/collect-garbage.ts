@@ -28,6 +28,7 @@ import {
 } from '@clortho/manifest';
 import type { ObjectEntry } from '@clortho/object-store';
 import { checkSoleClaim } from '../catalog/claim.ts';
+import { overlapping } from '../overlapping.ts';
 import type { Held, HeldReader } from '../snapshot/held.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { changeShards } from './change-shards.ts';
@@ -58,6 +59,8 @@ export interface GcContext {
 
 /** How long work of others may have been under way when a handle collects for the first time. */
 const GRACE_MS = 60 * 60 * 1000;
+/** The checkpoints of so many shards of a pin are read at the same time. */
+const SHARDS_AT_ONCE = 8;
 
 /** How often a pass looks whether everything is still held. */
 const HELD_LOOKS_MAX = 40;
@@ -210,12 +213,14 @@ export class GarbageCollector {
   async #readPin(key: string): Promise<ReadonlySet<string>> {
     const { manifest, store } = this.#context;
     const keys = new Set([key]);
-    for (const bytes of decodePinObject(await manifest.objects.get(key), key)) {
+    const heads = decodePinObject(await manifest.objects.get(key), key);
+    await overlapping(heads.length, SHARDS_AT_ONCE, async (at) => {
+      const bytes = heads[at] as Uint8Array;
       const { shard, store: owner } = decodeHead(bytes, key);
       if (owner !== store)
         throw new ClorthoError('CLORTHO_CORRUPT', `a pin is of another store: object=${key} store=${owner}`);
       addReferences(keys, await loadState(manifest.objects, { store, shard }, bytes, undefined));
-    }
+    });
     return keys;
   }
 

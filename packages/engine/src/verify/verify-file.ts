@@ -1,7 +1,6 @@
 /** One object against itself and against the entries that list it. */
 import { type Clock, isClorthoError, throwIfAborted } from '@clortho/base';
 import { horizonOf, NO_FILES, objectKey } from '@clortho/manifest';
-import type { ObjectStore } from '@clortho/object-store';
 import { DELETE, type RowKind, Sst } from '@clortho/sst';
 import type { HistoryEntry } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
@@ -18,7 +17,6 @@ import { type HiddenRow, type RowProblems, storedCollectors, verifyRows } from '
 
 /** What verifying a file needs. */
 export interface FileContext {
-  readonly objects: ObjectStore;
   readonly tables: Tables;
   readonly view: StoreView;
   readonly clock: Clock;
@@ -35,13 +33,14 @@ export interface VerifiedFile {
 }
 
 /**
- * Reads a file that `listed` list, which are several if it is in several parts or shards.
+ * Reads a file that `listed` list, which are several if it is in several parts or shards. `fetch` is called once, for its bytes.
  *
  * @throws what the objects throw, damage aside.
  */
 export async function verifyFile(
   context: FileContext,
   listed: readonly [ListedFile, ...ListedFile[]],
+  fetch: () => Promise<Uint8Array>,
   signal: AbortSignal | undefined,
 ): Promise<VerifiedFile> {
   const [{ entry }] = listed;
@@ -54,7 +53,7 @@ export async function verifyFile(
   if (family === undefined) report('entry', `the store has no such family: family=${entry.family}`);
   let bytes: Uint8Array;
   try {
-    bytes = entry.content ?? (await context.objects.get(at, { signal }));
+    bytes = await fetch();
   } catch (error) {
     if (!isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw error;
     report('missing', 'the object is gone');

@@ -8,10 +8,11 @@
  * - Others may go on writing, compacting and collecting: what is gone by the time it is read is a finding only if it is
  *   still referenced then.
  */
-import { throwIfAborted } from '@clortho/base';
+import { shared, throwIfAborted, withEither } from '@clortho/base';
 import { type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Tables } from '../view/tables.ts';
+import { fetchedAhead } from './fetched-ahead.ts';
 import { type ListedFile, type References, type ReferencesContext, readReferences } from './references.ts';
 import { type FileContext, type VerifiedFile, verifyFile } from './verify-file.ts';
 import type { VerifyFinding, VerifyOptions, VerifyReport } from './verify-report.ts';
@@ -24,16 +25,29 @@ export interface VerifyContext extends ReferencesContext {
 }
 
 /** Verifies a store; see {@link Store.verify}. */
-export async function verifyStore(
+export async function verifyStore(context: VerifyContext, options: VerifyOptions): Promise<VerifyReport> {
+  const ending = new AbortController();
+  return withEither(ending.signal, options.signal, (signal) =>
+    verifyUntil(context, shared(signal), options.onProgress).catch((error: unknown) => {
+      // What was asked for ahead.
+      ending.abort();
+      throw error;
+    }),
+  );
+}
+
+async function verifyUntil(
   context: VerifyContext,
-  { signal, onProgress }: VerifyOptions,
+  signal: AbortSignal,
+  onProgress: VerifyOptions['onProgress'],
 ): Promise<VerifyReport> {
   const { manifest, catalog } = context;
   const references = await readReferences(context, signal);
   const findings = [...references.findings];
-  const bytesTotal = sum([...references.files.values()].map(([first]) => first?.entry.bytes ?? 0));
+  const entries = [...references.files.values()].flatMap(([first]) => first?.entry ?? []);
+  const bytesTotal = sum(entries.map((entry) => entry.bytes));
+  const fetch = fetchedAhead(manifest.objects, entries, signal);
   const fileContext: FileContext = {
-    objects: manifest.objects,
     tables: context.tables,
     view: context.keeper.view,
     clock: manifest.clock,
@@ -45,7 +59,7 @@ export async function verifyStore(
   for (const [id, [first, ...others]] of references.files) {
     throwIfAborted(signal);
     if (first === undefined) continue;
-    const file = await verifyFile(fileContext, [first, ...others], signal);
+    const file = await verifyFile(fileContext, [first, ...others], fetch, signal);
     rows += file.rows;
     bytes += first.entry.bytes;
     if (file.isMissing) missing.push([id, file]);

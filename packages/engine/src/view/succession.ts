@@ -7,7 +7,7 @@
  *     committed   inputs are forgotten, and the wanted blocks are decoded, some in each turn of the event loop
  *
  * Invariants:
- * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
+ * - Only blocks are wanted whose first key was in the cache, or in a file that is read from memory: files of which nothing is there pay for nothing.
  * - They are indexed, too, where most rows of the inputs were.
  * - The written bytes of wanted blocks are held from the upload until the blocks are there, {@link HELD_BYTES_MAX} of them at most.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
@@ -41,9 +41,9 @@ interface Heir {
 export class Succession {
   readonly #tables: Tables;
   readonly #clock: Clock;
-  /** Those of which anything may be in the cache, the largest first: it has the most to say of a key. */
+  /** The largest first: it has the most to say of a key. */
   readonly #inputs: readonly Input[];
-  readonly #wasIndexed: boolean;
+  #wasIndexed = false;
   readonly #opened: FileEntry[] = [];
   #heirs: Heir[] = [];
   #heldBytes = 0;
@@ -53,11 +53,7 @@ export class Succession {
   constructor(tables: Tables, clock: Clock, inputs: readonly Input[]) {
     this.#tables = tables;
     this.#clock = clock;
-    this.#inputs = inputs
-      .filter((input) => tables.isRead(input))
-      .sort((left, right) => right.bytes - left.bytes);
-    this.#wasIndexed =
-      inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.places.rowsOf(id) - rows, 0) > 0;
+    this.#inputs = inputs.toSorted((left, right) => right.bytes - left.bytes);
   }
 
   /**
@@ -65,12 +61,16 @@ export class Succession {
    * may end meanwhile.
    */
   async add(file: FileEntry, bytes: Uint8Array): Promise<boolean> {
-    if (this.#isOver || this.#inputs.length === 0 || this.#heldBytes + bytes.length > HELD_BYTES_MAX)
-      return false;
-    if (this.#tables.isWhole(file)) return false;
+    const tables = this.#tables;
+    if (this.#isOver || this.#heldBytes + bytes.length > HELD_BYTES_MAX || tables.isWhole(file)) return false;
+    // As of now: they may have been warmed since the merge began.
+    const read = this.#inputs.filter((input) => tables.isRead(input));
+    if (read.length === 0) return false;
+    this.#wasIndexed =
+      this.#inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.places.rowsOf(id) - rows, 0) > 0;
     this.#heldBytes += bytes.length;
     const { sst, release } = await this.#tables.openWritten(file, bytes);
-    const wanted = await this.#wantedOf(sst, file.blocks);
+    const wanted = await this.#wantedOf(sst, file.blocks, read);
     if (this.#isOver) this.#tables.forget([file]);
     else this.#opened.push(file);
     if (wanted.length > 0 && !this.#isOver) {
@@ -115,18 +115,18 @@ export class Succession {
     }
   }
 
-  async #wantedOf(sst: Sst, blocks: number): Promise<readonly number[]> {
+  async #wantedOf(sst: Sst, blocks: number, read: readonly Input[]): Promise<readonly number[]> {
     const wanted: number[] = [];
     const pace = new Pace(this.#clock, 16, SLICE_MS);
     for (let ordinal = 0; ordinal < blocks && !this.#isOver; ordinal += 1) {
-      if (this.#isCached(sst.firstKeyOf(ordinal))) wanted.push(ordinal);
+      if (this.#isResident(sst.firstKeyOf(ordinal), read)) wanted.push(ordinal);
       if (pace.isDue()) await pace.pause();
     }
     return wanted;
   }
 
-  #isCached(key: Uint8Array): boolean {
-    const input = this.#inputs.find((file) => holdsKey(file, key));
-    return input !== undefined && (this.#tables.get(input)?.isCached(key) ?? false);
+  #isResident(key: Uint8Array, read: readonly Input[]): boolean {
+    const input = read.find((file) => holdsKey(file, key));
+    return input !== undefined && (this.#tables.get(input)?.isResident(key) ?? false);
   }
 }

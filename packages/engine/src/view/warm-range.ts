@@ -42,6 +42,9 @@ export interface WarmContext {
 
 /** How many files are read at the same time, each a stretch at a time. */
 const FILES_AT_ONCE = 4;
+/** Of small ones, which take as long as a request does, so many. */
+const SMALL_FILES_AT_ONCE = 32;
+const SMALL_BYTES_MAX = 256 * 1024;
 /** Files up to this size are brought to disk whole: that is one request. */
 const WHOLE_BYTES_MAX = 1024 * 1024;
 
@@ -102,9 +105,9 @@ async function warmFiles(
   for (const restarts: string[] = []; ; ) {
     const todo = filesOf(view, family, interval).filter(({ id }) => !done.has(id));
     const filesTotal = done.size + todo.length;
-    try {
-      await overlapping(todo.length, FILES_AT_ONCE, async (index) => {
-        const file = todo[index] as FileEntry;
+    const bringAll = (some: readonly FileEntry[], atOnce: number): Promise<void> =>
+      overlapping(some.length, atOnce, async (index) => {
+        const file = some[index] as FileEntry;
         throwIfAborted(signal);
         const brought = await (onDisk ? bringToDisk(file) : bringToMemory(file));
         throwIfAborted(signal);
@@ -112,6 +115,12 @@ async function warmFiles(
         done.add(file.id);
         onProgress?.({ files: done.size, filesTotal, bytes });
       });
+    try {
+      await bringAll(todo.filter(isSmall), SMALL_FILES_AT_ONCE);
+      await bringAll(
+        todo.filter((file) => !isSmall(file)),
+        FILES_AT_ONCE,
+      );
       return { files: done.size, bytes };
     } catch (error) {
       view = await viewAfter(source, error, view, restarts, signal);
@@ -146,6 +155,10 @@ function filesOf(view: StoreView, { record }: Family, interval: KeyInterval): Fi
     for (const file of [...delta, ...current]) if (overlaps(file, interval)) files.set(file.id, file);
   });
   return [...files.values()];
+}
+
+function isSmall({ bytes }: FileEntry): boolean {
+  return bytes <= SMALL_BYTES_MAX;
 }
 
 function isInside({ lower, upper }: FileEntry, { start, end }: KeyInterval): boolean {

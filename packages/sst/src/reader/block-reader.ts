@@ -194,7 +194,7 @@ export class BlockReader {
     else this.#held.delete(stretch);
   }
 
-  /** Loads the blocks `[first, end)` into the cache, a stretch at a time, while `claim` grants what they weigh. */
+  /** Loads the blocks `[first, end)` into the cache, a stretch at a time, also across some that are there, while `claim` grants what they weigh. */
   async loadAll(
     first: number,
     end: number,
@@ -205,19 +205,14 @@ export class BlockReader {
     const { index } = this.#tail;
     let loaded = 0;
     for (let at = this.#whole === undefined ? first : end; at < end; ) {
-      const offset = index.offsetAt(at);
-      let stop = at;
-      while (
-        stop < end &&
-        (stop === at || index.endAt(stop) <= offset + this.readAheadBytesMax) &&
-        !this.isCached(stop)
-      ) {
-        stop += 1;
-      }
-      if (stop === at) {
+      if (this.isCached(at)) {
         at += 1;
         continue;
       }
+      const offset = index.offsetAt(at);
+      let stop = at + 1;
+      for (let next = stop; next < end && index.endAt(next) <= offset + this.readAheadBytesMax; next += 1)
+        if (!this.isCached(next)) stop = next + 1;
       const bytes = await this.read(at, stop, signal);
       for (; at < stop; at += 1) {
         if (this.isCached(at)) continue;
