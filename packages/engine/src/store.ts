@@ -373,8 +373,8 @@ export class Store {
     checkNames(options, 'warm');
     checkListener(options.onProgress, 'onProgress');
     const family = this.#parts.catalog.byName(options.family);
-    const { source, clock } = this.#readerContext;
-    const context = { source, clock, tables: this.#tables, files: this.#files };
+    const { source, clock, turns } = this.#readerContext;
+    const context = { source, clock, turns, tables: this.#tables, files: this.#files };
     const interval = keyIntervalOf(ownedRange(options));
     const { onProgress } = options;
     return this.#untilClosed(options.signal, (signal) =>

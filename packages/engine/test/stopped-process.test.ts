@@ -44,6 +44,12 @@ describe('the first read after an hour', () => {
     await Promise.all([store.close(), other.close()]);
   });
 
+  it('by `warm` brings what others wrote', async () => {
+    const { store, other } = await afterAnHour();
+    expect(await store.warm()).toMatchObject({ files: 2 });
+    await Promise.all([store.close(), other.close()]);
+  });
+
   it('by `peek` does not answer from memory before it was refreshed', async () => {
     const { store, other } = await afterAnHour();
     expect(store.peek('k')).toBe(NOT_RESIDENT);

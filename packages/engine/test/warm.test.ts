@@ -124,6 +124,22 @@ describe('warming a store', () => {
     }
   });
 
+  it('pushes no index out of memory to find a range for the disk', async () => {
+    const backends = newBackends();
+    await using writer = await open('memory:', { ...quiet, ...backends });
+    for (const first of [0, ROWS])
+      await writer.write(Array.from({ length: ROWS }, (_, row) => put(first + row)));
+    const sized = await open('memory:', { ...quiet, ...backends });
+    await sized.get(keyOf(0));
+    const tableBytes = Math.ceil(1.5 * (await sized.stats()).openFiles.bytes);
+    await sized.close();
+    const diskCache = { directory: await temporaryDirectory() };
+    await using store = await open('memory:', { ...quiet, ...backends, tableBytes, diskCache });
+    await store.get(keyOf(0));
+    expect((await store.warm({ gte: keyOf(1.5 * ROWS) })).bytes).toBeGreaterThan(MIB);
+    expect((await store.stats()).openFiles).toMatchObject({ entries: 1, evictions: 0 });
+  });
+
   it('pushes nothing out of memory either where two calls run side by side', async () => {
     await using store = await open('memory:', { ...quiet, ...(await newScene()), cacheBytes: MIB });
     await Promise.all([store.warm({ lt: keyOf(ROWS / 2) }), store.warm({ gte: keyOf(ROWS / 2) })]);

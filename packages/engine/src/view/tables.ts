@@ -238,6 +238,12 @@ export class Tables {
     return OpenFile.ofTail(sst, bytes.length);
   }
 
+  /** As {@link open}, but one that would push out others is the caller's alone. */
+  openAside(file: FileEntry, signal: AbortSignal | undefined): Promise<Sst> {
+    if (this.hasRoomFor(file)) return this.open(file, signal);
+    return Sst.open(this.#sourceOf(file), this.#options(file, this.#numberOf(file)), signal);
+  }
+
   /** Begins to open a file that may soon be asked for, if it pushes out no other and not many are being opened. */
   openAhead(file: FileEntry, signal: AbortSignal | undefined, withBlocks = false): void {
     if (this.#opening.size >= OPENINGS_AHEAD_MAX || this.#opening.has(file.id)) return;

@@ -27,6 +27,7 @@ import { overlapping } from '../overlapping.ts';
 import { Pace } from '../pace.ts';
 import { overlaps } from '../read/file-bounds.ts';
 import type { ViewSource } from '../read/reader.ts';
+import type { Turns } from '../read/turns.ts';
 import { viewAfter } from './restarts.ts';
 import { type StoreView, shardInterval } from './store-view.ts';
 import type { StoredFiles } from './stored-files.ts';
@@ -38,6 +39,7 @@ export interface WarmContext {
   readonly tables: Tables;
   readonly files: StoredFiles;
   readonly clock: Clock;
+  readonly turns: Turns;
 }
 
 /** How many files are read at the same time, each a stretch at a time. */
@@ -55,6 +57,8 @@ export async function warmRange(
   interval: KeyInterval,
   options: Pick<WarmOptions, 'signal' | 'onProgress'>,
 ): Promise<WarmResult> {
+  const { refreshed } = context.turns;
+  if (refreshed !== undefined) await abortable(refreshed, options.signal);
   if (context.files.diskRoom > 0) {
     const result = await warmFiles(context, true, family, interval, options);
     // It may have turned out to be full, or broken.
@@ -83,7 +87,7 @@ async function warmFiles(
     // A whole file is fetched first, so that its tail is found on disk.
     const { offset, bytes } =
       file.bytes > WHOLE_BYTES_MAX && !isInside(file, interval)
-        ? (await tables.open(file, signal)).extentOf(interval.start, interval.end)
+        ? (await tables.openAside(file, signal)).extentOf(interval.start, interval.end)
         : { offset: 0, bytes: file.bytes };
     const claimed = Math.min(bytes, diskRoom, files.diskRoom);
     diskRoom -= claimed;
