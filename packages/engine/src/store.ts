@@ -85,6 +85,7 @@ import { runTransaction, type TransactOptions, type TransactResult } from './tra
 import type { Transaction } from './transaction/transaction.ts';
 import type { VerifyOptions, VerifyReport } from './verify/verify-report.ts';
 import { verifyStore } from './verify/verify-store.ts';
+import { forgetDropped } from './view/forget-dropped.ts';
 import { Refresher } from './view/refresher.ts';
 import { ScannedViews } from './view/scanned-views.ts';
 import { type StoreView } from './view/store-view.ts';
@@ -135,7 +136,6 @@ export class Store {
   readonly #reader: Reader;
   /** The reads that callers make. */
   readonly #reads: ObservedReader;
-  readonly #scanned: ScannedViews;
   readonly #readerContext: ReaderContext;
   #session: PinSession;
   readonly #held: HeldReader;
@@ -194,8 +194,6 @@ export class Store {
     this.#held = new HeldReader(manifest.registers, this.#clock);
     this.#times = new TimeCloser(manifest, keeper, options.readOnly === true, this.#stop.signal);
     this.#session = this.#newSession();
-    const scanned = new ScannedViews(this.#tables, () => keeper.view);
-    this.#scanned = scanned;
     this.#readerContext = {
       tables: this.#tables,
       known: this.#known,
@@ -212,7 +210,7 @@ export class Store {
             ? keeper.atLeast(atLeast, signal)
             : this.#refreshFamilies(signal).then(() => keeper.atLeast(atLeast, signal)),
         close: (timestamp, read, signal) => this.#times.close(timestamp, read, signal),
-        scanned,
+        scanned: new ScannedViews(this.#tables, () => keeper.view),
         replace: async (lost) => {
           const view = await keeper.refresh();
           if (!isLive(view, lost.file)) return view;
@@ -244,7 +242,7 @@ export class Store {
     });
     keeper.onChange((before, after) => {
       this.#followFamilies(before, after);
-      scanned.follow(before, after);
+      forgetDropped(this.#tables, before, after);
       this.#known.follow(before, after);
     });
     this.#followFamilies({ map: keeper.view.map, shards: [] }, keeper.view);
@@ -423,10 +421,7 @@ export class Store {
     const { source: _, ...reader } = this.#readerContext;
     const settle =
       options.readOnly === true ? undefined : (time: number) => this.#times.close(time, EVERYTHING);
-    return Snapshot.take(
-      { manifest, metrics, keeper, session, reader, scanned: this.#scanned, settle },
-      signal,
-    );
+    return Snapshot.take({ manifest, metrics, keeper, session, reader, settle }, signal);
   }
 
   /** A session that was lost took its snapshots with it; those to come are pinned by another one. */

@@ -281,6 +281,16 @@ describe.each([false, true])('a scan with a limit: reverse=%s', (reverse) => {
     );
   });
 
+  it.each<Operation>([
+    { type: 'merge', key: 'a', value: 'v', family: 'f' },
+    { type: 'deleteRange', start: 'a', end: 'b', family: 'f' },
+  ])('expects nothing beside a $type', async (operation) => {
+    const { newReader } = await aged({ merge: 'append' }, 1, () => [operation, ...puts(from(0, ROWS))]);
+    const { reader, rounds } = await newReader();
+    await rowsOf(reader.scan({ gte: keyOf(5), reverse, limit: 500 }));
+    expect(rounds.length).toBeGreaterThan(5);
+  });
+
   it('waits about as often as without one where most rows are deleted', async () => {
     const { newReader } = await aged(LOG, 2, (commit) =>
       commit === 0
@@ -374,6 +384,12 @@ describe('many small files', () => {
     await reader.warm();
     expect(Math.max(...rounds)).toBeLessThanOrEqual(32);
     expect(rounds.length).toBeLessThan(FILES / 4);
+  });
+
+  it('are warmed a few at a time where there is little room', async () => {
+    const { reader, rounds } = await (await log()).newReader({ cacheBytes: 100_000 });
+    await reader.warm();
+    expect(Math.max(...rounds)).toBe(4);
   });
 
   it('are verified together', async () => {

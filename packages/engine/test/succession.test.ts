@@ -67,41 +67,6 @@ describe('a merge into base', () => {
     expect(resident(store, 0, ROWS)).toBe(ROWS);
   });
 
-  it('leaves in memory what was read from files that are there as a whole', async () => {
-    const tuning = { ...quiet.tuning, fileBytes: undefined };
-    await using store = await open('memory:', { ...quiet, tuning, families: { default: { codec: 'none' } } });
-    const all = rows(1, 'a').slice(0, 1000);
-    for (let run = 0; run < 4; run += 1) await store.write(all.filter((_, row) => row % 4 === run));
-    await store.warm();
-    await store.compact();
-    expect(resident(store, 0, all.length)).toBe(all.length);
-  });
-
-  it('leaves a snapshot that is being read its blocks, until it is closed', async () => {
-    await using store = await open('memory:', quiet);
-    await store.write(rows(1, 'a'));
-    await store.compact();
-    const merged = async (mark: string): Promise<number> => {
-      await store.write(rows(10, mark));
-      await store.compact();
-      return (await store.stats()).blockCache.bytes;
-    };
-    await rowsOf(store.scan());
-    const unread = await store.snapshot();
-    const alone = await merged('b');
-    const twin = await store.snapshot();
-    const later = await store.snapshot();
-    for (const snapshot of [twin, later]) await snapshot.get(keyOf(0));
-    expect(await merged('c')).toBeGreaterThan(1.8 * alone);
-    await twin.close();
-    const before = (await store.stats()).objects.gets;
-    expect(await rowsOf(later.scan())).toHaveLength(ROWS);
-    expect((await store.stats()).objects.gets).toBe(before);
-    await later.close();
-    expect((await store.stats()).blockCache.bytes).toBeLessThan(1.1 * alone);
-    await unread.close();
-  });
-
   it('that takes the last file of a family leaves none of its blocks', async () => {
     const store = await open('memory:', { compaction: 'manual', time: 'external', tuning: { threads: 0 } });
     await store.put('k', 'v'.repeat(100_000), { timestamp: 1 });

@@ -90,6 +90,11 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     return Math.max(0, this.#forward ? this.#files.length - 1 - this.#index : this.#index);
   }
 
+  /** As {@link SstCursor.awaitsAsked}. */
+  get awaitsAsked(): boolean {
+    return this.#cursor?.awaitsAsked === true;
+  }
+
   /** As {@link SstCursor.rowsAhead}. Files are taken to be like the one in the middle: there may be thousands. */
   get rowsAhead(): number {
     const file = this.#files[this.#index];
@@ -164,9 +169,9 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   }
 
   /** As {@link SstCursor.expect}, within the file under the cursor, or the one that it waits for. */
-  expect(rows: number, signal?: AbortSignal): boolean {
+  expect(rows: number, signal?: AbortSignal): void {
     this.#rowsExpected = this.#cursor === undefined ? rows : 0;
-    return this.#cursor !== undefined && this.#toldOfReadAhead(this.#cursor).expect(rows, signal);
+    if (this.#cursor !== undefined) this.#toldOfReadAhead(this.#cursor).expect(rows, signal);
   }
 
   /** As {@link SstCursor.limitReadAhead}, in every file. */

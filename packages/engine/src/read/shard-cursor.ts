@@ -70,6 +70,12 @@ export class ShardRange implements FileCursors {
     this.turn = turn;
   }
 
+  /** Whether a limit says anything of how many rows are read: not where they are pruned, folded, or deleted by the range. */
+  get showsMost(): boolean {
+    const { delta } = this.target.files;
+    return this.pruning === undefined && delta.every((file) => file.merges + file.rangeDeletes === 0);
+  }
+
   /** Returns a cursor over what the scan needs of a file. */
   cursorOver(sst: Sst, file: FileEntry): SstCursor {
     const options = this.pruning?.optionsOf(sst, file);
@@ -104,8 +110,6 @@ export class ShardCursor {
   /** How often it was blocked, and how often inputs were told to prefetch, one after the other. */
   #loads = 0;
   #prefetches = 0;
-  /** How many reads were asked for by the limit: to come to one of them is no sign of a long scan. */
-  #loadsExpected = 0;
   #isLong = false;
   readonly #tables: Tables;
   readonly #report: PruneReport;
@@ -159,9 +163,11 @@ export class ShardCursor {
     const [inputs, tables] = [this.#inputs, this.#tables];
     if (this.#loads === 0)
       for (const input of inputs) input.limitReadAhead(tables.readAheadShare(inputs.length), interval);
-    this.#loads += 1;
-    if (!this.#isLong && rowsLeft <= EXPECTED_ROWS_MAX) this.#expect(rowsLeft, signal);
-    this.#isLong ||= this.#loads >= PREFETCH_FROM_LOADS + this.#loadsExpected;
+    const expects = !this.#isLong && rowsLeft <= EXPECTED_ROWS_MAX && this.#range.showsMost;
+    if (expects) this.#expect(rowsLeft, signal);
+    // To come to what was asked for by the limit is no sign of a long scan.
+    if (!expects || !inputs.some((input) => input.awaitsAsked)) this.#loads += 1;
+    this.#isLong ||= this.#loads >= PREFETCH_FROM_LOADS;
     if (!this.#isLong || inputs.length === 1) return;
     for (let left = Math.min(inputs.length, PREFETCHES_PER_LOAD); left > 0 && tables.mayReadEarly; left -= 1)
       inputs[this.#prefetches++ % inputs.length]?.prefetch(signal);
@@ -180,13 +186,12 @@ export class ShardCursor {
 
   /** Tells each input its share of so many rows, by what it has ahead, and a standard deviation more. */
   #expect(rows: number, signal: AbortSignal | undefined): void {
-    if (this.#range.pruning !== undefined) return;
     const ahead = this.#inputs.map((input) => input.rowsAhead);
     const all = ahead.reduce((sum, each) => sum + each, 0);
     for (const [at, input] of this.#inputs.entries()) {
       const share = (ahead[at] as number) / Math.max(1, all);
       const own = Math.floor(rows * share + Math.sqrt(rows * share * (1 - share)));
-      if (input.expect(own, signal)) this.#loadsExpected += 1;
+      input.expect(own, signal);
     }
   }
 

@@ -25,7 +25,7 @@ import { ObservedReader } from '../metrics/observed-reader.ts';
 import { Reader, type ReaderContext } from '../read/reader.ts';
 import type { ReadCheck, Scan } from '../read/scan.ts';
 import { Turns } from '../read/turns.ts';
-import type { ScannedViews } from '../view/scanned-views.ts';
+import { forgetDropped } from '../view/forget-dropped.ts';
 import { newestCommit, type StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { PinSession } from './pin-session.ts';
@@ -37,7 +37,6 @@ export interface SnapshotContext {
   readonly keeper: ViewKeeper;
   readonly session: PinSession;
   readonly reader: Omit<ReaderContext, 'source'>;
-  readonly scanned: ScannedViews;
   /** Returns a view that is settled up to `timestamp` on every shard; absent where nothing may be changed. */
   readonly settle?: ((timestamp: number) => Promise<StoreView>) | undefined;
 }
@@ -48,7 +47,6 @@ export class Snapshot {
   readonly #view: StoreView;
   readonly #pin: Pin;
   readonly #reader: ObservedReader;
-  #isRead = false;
   #closed = false;
 
   /** Pins the newest state of all shards. Once `signal` has aborted, it begins neither to close a time nor to put anything. */
@@ -144,8 +142,9 @@ export class Snapshot {
   async close(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;
-    const { scanned, session } = this.#context;
-    if (this.#isRead) scanned.leave(this.#view, true);
+    const { reader, keeper, session } = this.#context;
+    // It may have opened files again that the store was done with. While other snapshots may read them, they leave as caches fill.
+    if (session.size <= 1) forgetDropped(reader.tables, this.#view, keeper.view);
     await session.unpin(this.#pin.id);
   }
 
@@ -158,8 +157,6 @@ export class Snapshot {
     throwIfAborted(signal);
     if (this.#closed) throw new ClorthoError('CLORTHO_CLOSED', 'the snapshot is closed');
     this.#context.session.assertValid();
-    if (!this.#isRead) this.#context.scanned.enter(this.#view, true);
-    this.#isRead = true;
   };
 }
 

@@ -3,10 +3,7 @@ import { allFiles, type FamilyFiles, type FileEntry, NO_FILES } from '@clortho/m
 import { type StoreView, stateOfShard } from './store-view.ts';
 import type { Tables } from './tables.ts';
 
-/** Each other view takes as long as it has files. */
-const OTHERS_MAX = 16;
-
-/** Forgets the files that are in `before` and neither in `after` nor in the last of `others`. Costs nothing for tiers that did not change. */
+/** Forgets the files that are in `before` and neither in `after` nor in `others`. Costs nothing for tiers that did not change. */
 export function forgetDropped(
   tables: Tables,
   before: StoreView,
@@ -26,8 +23,7 @@ export function forgetDropped(
   if (gone.size === 0) return;
   // Shards that were one share files until each has merged its part.
   if (after.shards.length > 1) for (const id of idsIn(after)) gone.delete(id);
-  for (const view of others.slice(-OTHERS_MAX))
-    if (gone.size > 0) for (const id of idsIn(view)) gone.delete(id);
+  for (const view of others) if (gone.size > 0) for (const id of idsIn(view)) gone.delete(id);
   tables.forget([...gone.values()]);
   tables.forgetStrays(() => new Set(idsIn(after)));
 }

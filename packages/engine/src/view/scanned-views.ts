@@ -1,6 +1,6 @@
 /**
- * The views that scans and snapshots are reading. A scan that a merge overtakes goes on to cache blocks of files that have been forgotten; those of a
- * snapshot, which reads them again and again, are not forgotten in the first place. The last one that has them has them forgotten.
+ * The views that scans are reading. One that a merge overtakes goes on to cache blocks of files that have been forgotten: the last scan
+ * that has them has them forgotten again.
  *
  * Invariants:
  * - No view is kept alive here: a scan that is dropped without being closed counts until its view is collected.
@@ -11,9 +11,7 @@ import type { Tables } from './tables.ts';
 
 interface Scanned {
   readonly view: WeakRef<StoreView>;
-  /** How many are in it, and how many of these are snapshots. */
-  readers: number;
-  snapshots: number;
+  scans: number;
 }
 
 /** See the module. */
@@ -21,7 +19,7 @@ export class ScannedViews {
   readonly #tables: Tables;
   readonly #newest: () => StoreView;
   readonly #byView = new WeakMap<StoreView, Scanned>();
-  /** Those with readers, and some that have none any more. */
+  /** Those with scans, and some that have none any more. */
   readonly #all = new Set<Scanned>();
 
   /** No view is read yet. */
@@ -30,36 +28,26 @@ export class ScannedViews {
     this.#newest = newest;
   }
 
-  /** Hears that the store has a newer view. */
-  follow(before: StoreView, after: StoreView): void {
-    forgetDropped(this.#tables, before, after, this.#viewsWith('snapshots'));
-  }
-
-  /** Hears that a scan goes on in a view, or that a snapshot is first read. */
-  enter(view: StoreView, isSnapshot = false): void {
+  /** Hears that a scan goes on in a view. */
+  enter(view: StoreView): void {
     let scanned = this.#byView.get(view);
     if (scanned === undefined) {
       for (const other of this.#all)
-        if (other.readers === 0 || other.view.deref() === undefined) this.#all.delete(other);
-      scanned = { view: new WeakRef(view), readers: 0, snapshots: 0 };
+        if (other.scans === 0 || other.view.deref() === undefined) this.#all.delete(other);
+      scanned = { view: new WeakRef(view), scans: 0 };
       this.#byView.set(view, scanned);
     }
-    scanned.readers += 1;
-    if (isSnapshot) scanned.snapshots += 1;
+    scanned.scans += 1;
     this.#all.add(scanned);
   }
 
   /** Hears that one which has entered is done with it. */
-  leave(view: StoreView, isSnapshot = false): void {
+  leave(view: StoreView): void {
     const scanned = this.#byView.get(view) as Scanned;
-    scanned.readers -= 1;
-    if (isSnapshot) scanned.snapshots -= 1;
+    scanned.scans -= 1;
     const newest = this.#newest();
-    if (scanned.readers > 0 || view === newest) return;
-    forgetDropped(this.#tables, view, newest, this.#viewsWith('readers'));
-  }
-
-  #viewsWith(kind: 'readers' | 'snapshots'): StoreView[] {
-    return [...this.#all].flatMap((other) => (other[kind] > 0 ? (other.view.deref() ?? []) : []));
+    if (scanned.scans > 0 || view === newest) return;
+    const others = [...this.#all].flatMap((other) => (other.scans > 0 ? (other.view.deref() ?? []) : []));
+    forgetDropped(this.#tables, view, newest, others);
   }
 }

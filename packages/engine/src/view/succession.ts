@@ -7,7 +7,7 @@
  *     committed   inputs are forgotten, and the wanted blocks are decoded, some in each turn of the event loop
  *
  * Invariants:
- * - Only blocks are wanted whose first key was in the cache, or in a file that is read from memory: files of which nothing is there pay for nothing.
+ * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
  * - They are indexed, too, where most rows of the inputs were.
  * - The written bytes of wanted blocks are held from the upload until the blocks are there, {@link HELD_BYTES_MAX} of them at most.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
@@ -119,14 +119,14 @@ export class Succession {
     const wanted: number[] = [];
     const pace = new Pace(this.#clock, 16, SLICE_MS);
     for (let ordinal = 0; ordinal < blocks && !this.#isOver; ordinal += 1) {
-      if (this.#isResident(sst.firstKeyOf(ordinal), read)) wanted.push(ordinal);
+      if (this.#isCached(sst.firstKeyOf(ordinal), read)) wanted.push(ordinal);
       if (pace.isDue()) await pace.pause();
     }
     return wanted;
   }
 
-  #isResident(key: Uint8Array, read: readonly Input[]): boolean {
+  #isCached(key: Uint8Array, read: readonly Input[]): boolean {
     const input = read.find((file) => holdsKey(file, key));
-    return input !== undefined && (this.#tables.get(input)?.isResident(key) ?? false);
+    return input !== undefined && (this.#tables.get(input)?.isCached(key) ?? false);
   }
 }

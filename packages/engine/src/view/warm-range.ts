@@ -44,8 +44,9 @@ export interface WarmContext {
 
 /** How many files are read at the same time, each a stretch at a time. */
 const FILES_AT_ONCE = 4;
-/** Of small ones, which take as long as a request does, so many. */
+/** Of small ones, which take as long as a request does, up to so many: those under way when the room is used up are fetched in vain, and may have so much of it. */
 const SMALL_FILES_AT_ONCE = 32;
+const IN_VAIN_FRACTION = 1 / 8;
 const SMALL_BYTES_MAX = 256 * 1024;
 /** Files up to this size are brought to disk whole: that is one request. */
 const WHOLE_BYTES_MAX = 1024 * 1024;
@@ -119,8 +120,9 @@ async function warmFiles(
         done.add(file.id);
         onProgress?.({ files: done.size, filesTotal, bytes });
       });
+    const fitting = Math.floor((IN_VAIN_FRACTION * (onDisk ? diskRoom : tables.blockRoom)) / SMALL_BYTES_MAX);
     try {
-      await bringAll(todo.filter(isSmall), SMALL_FILES_AT_ONCE);
+      await bringAll(todo.filter(isSmall), Math.max(FILES_AT_ONCE, Math.min(SMALL_FILES_AT_ONCE, fitting)));
       await bringAll(
         todo.filter((file) => !isSmall(file)),
         FILES_AT_ONCE,

@@ -51,6 +51,11 @@ export class EarlyStretches {
     return this.#asked.length;
   }
 
+  /** Tells whether one of them is to have a block. */
+  has(ordinal: number): boolean {
+    return this.#asked.some((early) => has(early, ordinal));
+  }
+
   /** Returns what they take together. */
   bytesBy(bytesWithin: (first: number, end: number) => number): number {
     return this.#asked.reduce((sum, { first, end }) => sum + bytesWithin(first, end), 0);

@@ -97,6 +97,11 @@ export class ReadAhead {
     return ordinal >= this.#first && ordinal < this.#end;
   }
 
+  /** Tells whether a block was asked for early. */
+  isAskedFor(ordinal: number): boolean {
+    return this.#early?.has(ordinal) === true;
+  }
+
   /** Returns a block of the stretch, decoded. */
   block(ordinal: number): Block | undefined {
     if (!this.holds(ordinal)) return undefined;
@@ -181,23 +186,19 @@ export class ReadAhead {
     this.#askEarly(ordinal, ordinal + 1, 1, this.#windowBytes, false, signal);
   }
 
-  /**
-   * Asks for about so many `blocks` behind the one that the cursor is at, if that was in memory or was loaded by a seek, and nothing is asked for yet.
-   * Tells whether it did.
-   */
+  /** Asks for about so many `blocks` behind the one that the cursor is at, if that was in memory or was loaded by a seek, and nothing is asked for yet. */
   expect(
     ordinal: number,
     direction: 1 | -1,
     blocks: number,
     isWanted: IsWanted,
     signal: AbortSignal | undefined,
-  ): boolean {
+  ): void {
     const hasMore = this.holds(ordinal) && (this.#passedBytes > 0 || this.#end - this.#first > 1);
-    if (hasMore || this.#bytesFixed > 0 || (this.#early?.length ?? 0) > 0) return false;
+    if (hasMore || this.#bytesFixed > 0 || (this.#early?.length ?? 0) > 0) return;
     this.#direction = direction;
     this.#isWanted = isWanted;
     this.#askEarly(ordinal, ordinal + 1, 1, this.#windowFor(blocks), false, signal);
-    return (this.#early?.length ?? 0) > 0;
   }
 
   /**

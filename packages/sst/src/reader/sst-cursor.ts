@@ -149,6 +149,11 @@ export class SstCursor implements BlockCursor {
     return this.#waiting ? this.#wishOrdinal : -1;
   }
 
+  /** Whether it is blocked on what it has asked for early. */
+  get awaitsAsked(): boolean {
+    return this.#waiting && this.#ahead.isAskedFor(this.#wishOrdinal);
+  }
+
   /** About how many rows lie ahead of it, within its bounds and those of {@link limitReadAhead}. Throws as a move does. */
   get rowsAhead(): number {
     return this.#rowsAheadInBlock() + this.#blocksAhead() * this.#rowsPerBlock;
@@ -276,25 +281,17 @@ export class SstCursor implements BlockCursor {
 
   /**
    * Is told that about so many more rows will be taken. If it is blocked, its load brings their blocks; else it asks for those that it lacks, as
-   * {@link prefetch} does, and returns `true`. Once its reads grow, it leaves them to that. Throws as a move does.
+   * {@link prefetch} does. Once its reads grow, it leaves them to that. Throws as a move does.
    */
-  expect(rows: number, signal?: AbortSignal): boolean {
+  expect(rows: number, signal?: AbortSignal): void {
     const inBlock = this.#rowsAheadInBlock();
-    if (rows <= inBlock || this.#loads > 0) return false;
+    if (rows <= inBlock || this.#loads > 0) return;
     // A seek may come to the last row of its block.
     const beyond = rows - (this.#isSeeking ? 0 : inBlock);
     const blocks = Math.min(Math.ceil(beyond / this.#rowsPerBlock), this.#blocksAhead());
-    if (blocks === 0) return false;
-    if (!this.#waiting)
-      return this.#ahead.expect(
-        this.#ordinal,
-        this.#direction,
-        blocks,
-        (next) => this.#isWanted(next),
-        signal,
-      );
-    this.#ahead.expectedBlocks = 1 + blocks;
-    return false;
+    if (blocks === 0) return;
+    if (this.#waiting) this.#ahead.expectedBlocks = 1 + blocks;
+    else this.#ahead.expect(this.#ordinal, this.#direction, blocks, (next) => this.#isWanted(next), signal);
   }
 
   /** Has the next load take about so many blocks, not one: for a scan that has come through as many in other files. */

@@ -306,10 +306,10 @@ export class Sst {
     this.#blocks.warm(bytes, first, end);
   }
 
-  /** Tells whether the block that may hold the oldest version of a key is in the cache, or the whole file in memory, without using it. */
-  isResident(key: Uint8Array): boolean {
+  /** Tells whether the block that may hold the oldest version of a key is in the cache, without using it. */
+  isCached(key: Uint8Array): boolean {
     const ordinal = this.#tail.index.find(key, 0);
-    return ordinal >= 0 && this.#blocks.isResident(ordinal);
+    return ordinal >= 0 && this.#blocks.isCached(ordinal);
   }
 
   /** Returns the first key of a block, a view. */

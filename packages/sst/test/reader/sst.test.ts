@@ -161,7 +161,7 @@ describe('the cache', () => {
     expect(cursor.seekFirst()).toBe(ROW);
     expect((await forward(cursor, ROW)).length).toBe(rows.length);
     expect(source.reads).toHaveLength(1);
-    expect(sst.isResident(keyOf(0))).toBe(true);
+    expect(sst.isCached(keyOf(0))).toBe(true);
     const weights = [...cache.blocks.values()].reduce((sum, block) => sum + block.weight, 0);
     expect(weights).toBeGreaterThan(summary.rawBytes);
   });
@@ -174,10 +174,10 @@ describe('the cache', () => {
     expect([...cache.blocks.keys()]).toEqual([1, 2]);
     const cached = sst.blockTable().map(({ firstKey, ordinal }) => {
       expect(sst.firstKeyOf(ordinal)).toEqual(firstKey);
-      return sst.isResident(firstKey);
+      return sst.isCached(firstKey);
     });
     expect(cached.slice(0, 5)).toEqual([false, true, true, false, false]);
-    expect(sst.isResident(text.encode('a key before all'))).toBe(false);
+    expect(sst.isCached(text.encode('a key before all'))).toBe(false);
   });
 
   it('that forgets everything still works', async () => {
