@@ -97,14 +97,14 @@ export class LevelCursor extends ShownRow implements BlockCursor {
 
   /** As {@link SstCursor.rowsAhead}. Files are taken to be like the one in the middle: there may be thousands. */
   get rowsAhead(): number {
-    const file = this.#files[this.#index];
-    if (file === undefined) return 0;
     const { filesAhead } = this;
+    const own = this.#files[this.#index]?.rows ?? 0;
+    if (own + filesAhead === 0) return 0;
     const middle = this.#files[
       this.#index + (this.#forward ? 1 : -1) * Math.ceil(filesAhead / 2)
     ] as FileEntry;
     this.#cursor?.limitReadAhead(this.#readAheadBytesMax, this.#readAheadWithin);
-    return (this.#cursor?.rowsAhead ?? file.rows) + filesAhead * middle.rows;
+    return (this.#cursor?.rowsAhead ?? own) + filesAhead * middle.rows;
   }
 
   seekFirst(): Step {

@@ -154,8 +154,10 @@ export class SstCursor implements BlockCursor {
     return this.#waiting && this.#ahead.isAskedFor(this.#wishOrdinal);
   }
 
-  /** About how many rows lie ahead of it, within its bounds and those of {@link limitReadAhead}. Throws as a move does. */
+  /** About how many rows lie ahead of it, within its bounds and those of {@link limitReadAhead}; all, before its first move. Throws as a move does. */
   get rowsAhead(): number {
+    if (!this.#waiting && this.#direction === 1 && this.#ordinal < this.#firstBlock)
+      return this.#summary.rows;
     return this.#rowsAheadInBlock() + this.#blocksAhead() * this.#rowsPerBlock;
   }
 
@@ -310,6 +312,7 @@ export class SstCursor implements BlockCursor {
     this.#wishKey = EMPTY_BYTES;
     this.#block = undefined;
     this.#ordinal = this.#firstBlock - 1;
+    this.#direction = 1;
     this.#waiting = false;
     this.#picked = undefined;
     this.blocksSkipped = 0;

@@ -229,3 +229,38 @@ it('shows the same rows whatever was asked for early, across seeks and turns', a
     }),
   );
 });
+
+describe('a cursor that is told what to expect', () => {
+  it('has all rows ahead until it moves, also out of the pool, and none at its end', async () => {
+    const sst = await new Scene().open();
+    const cursor = sst.cursor();
+    expect(cursor.rowsAhead).toBe(ROWS);
+    cursor.seek(keyOf(3000));
+    expect(Math.abs(cursor.rowsAhead - 1000)).toBeLessThan(20);
+    cursor.limitReadAhead(STRETCH_BYTES, { start: keyOf(2900), end: keyOf(3100) });
+    expect(Math.abs(cursor.rowsAhead - 100)).toBeLessThan(20);
+    cursor.seekBefore(keyOf(3050));
+    expect(Math.abs(cursor.rowsAhead - 150)).toBeLessThan(20);
+    expect(cursor.seekBefore(keyOf(0))).toBe(END);
+    expect(cursor.rowsAhead).toBe(0);
+    cursor.release();
+    expect(sst.cursor().rowsAhead).toBe(ROWS);
+  });
+
+  it('asks once for the blocks behind its own, and knows when it has come to them', async () => {
+    const scene = new Scene();
+    const cursor = await scene.cursor();
+    cursor.seekFirst();
+    expect(cursor.awaitsAsked).toBe(false);
+    await cursor.load();
+    for (const rows of [1, 40, 40]) cursor.expect(rows);
+    const awaited: boolean[] = [];
+    for (let row = 0; row < 40; row += 1) {
+      if (cursor.next() !== BLOCKED) continue;
+      awaited.push(cursor.awaitsAsked);
+      await cursor.load();
+    }
+    expect(awaited).toEqual([true]);
+    expect(scene.reads).toBe(2);
+  });
+});
