@@ -1,5 +1,5 @@
 /** What reads of a store that has aged wait for, one after the other, and what they leave where it is. */
-import { abortable } from '@clortho/base';
+import { abortable, ClorthoError, systemClock } from '@clortho/base';
 import type { ObjectStore } from '@clortho/object-store';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
@@ -9,6 +9,8 @@ import {
   open,
   type ScanOptions,
 } from '../src/index.ts';
+import { fetchedAhead } from '../src/verify/fetched-ahead.ts';
+import { viewAfter } from '../src/view/restarts.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
@@ -265,6 +267,12 @@ describe.each([false, true])('a scan with a limit: reverse=%s', (reverse) => {
     expect(rounds).toEqual([1, 1]);
   });
 
+  it('takes those of runs that are opened for it with their seeks, too', async () => {
+    const { reader, rounds } = await (await aged(LOG, 2, (run) => puts(from(run, ROWS, 2)))).newReader();
+    expect(await rowsOf(reader.scan({ reverse, limit: 500 }))).toHaveLength(500);
+    expect(rounds).toEqual([2, 2]);
+  });
+
   it('reads nothing for it beyond its range, and nothing for one that is a precaution', async () => {
     const { newReader, counters } = await interleaved();
     const bytesOf = async (options: ScanOptions): Promise<number> => {
@@ -363,6 +371,24 @@ describe('answers that were damaged on the way', () => {
     expect(text(await reader.get('k'))).toBe('012');
   });
 
+  it('are asked for again once each, and eight times in all', async () => {
+    const source = { replace: (lost: Error) => Promise.reject(lost) };
+    const restarts: string[] = [];
+    const after = (file: number) =>
+      codeOf(() =>
+        viewAfter(
+          source,
+          new ClorthoError('CLORTHO_CORRUPT', `file=${file}`),
+          {} as never,
+          restarts,
+          undefined,
+        ),
+      );
+    const codes: unknown[] = [];
+    for (const file of [0, 0, 1, 2, 3, 4, 5, 6, 7, 8]) codes.push(await after(file));
+    expect(from(0, 10).filter((at) => codes[at] === 'CLORTHO_CORRUPT')).toEqual([1, 9]);
+  });
+
   it('do not keep a loss from being told', async () => {
     const { reader, files, lost, objects } = await spoilt((bytes) => bytes.subarray(1));
     expect(text(await reader.get('k'))).toBe('012');
@@ -421,4 +447,37 @@ it('a file of which some blocks were read is warmed in one request', async () =>
   await reader.warm();
   expect(await rowsOf(reader.scan())).toHaveLength(1000);
   expect(rounds).toEqual([1]);
+});
+
+it('large files are verified with no more than 16 MiB ahead', async () => {
+  const { objects } = newBackends();
+  const files = from(0, 9).map((number) => ({ id: `${number}`, bytes: 5 * 1024 * 1024 }));
+  await expect(fetchedAhead(objects, files as never, new AbortController().signal)()).rejects.toThrow();
+  expect(objects.counters.gets).toBe(1 + 3);
+});
+
+it('gc reads what a snapshot holds of several shards together', async () => {
+  const backends = newBackends();
+  let [waiting, atOnce] = [0, 0];
+  const objects = hookedObjects(backends.objects, async (call, key) => {
+    if (call !== 'get' || !key.startsWith('checkpoint/')) return;
+    atOnce = Math.max(atOnce, ++waiting);
+    await systemClock.sleep(5);
+    waiting -= 1;
+  });
+  const shards = from(1, 3).map(keyOf);
+  await using store = await open('memory:', {
+    ...backends,
+    objects,
+    shards,
+    compaction: 'manual',
+    tuning: { tailEdits: 2 },
+  });
+  for (let commit = 0; commit < 6; commit += 1)
+    await store.write(from(0, 4).map((number) => ({ type: 'put', key: keyOf(number), value: 'v' })));
+  await using _ = await store.snapshot();
+  await store.gc();
+  atOnce = 0;
+  await store.gc();
+  expect(atOnce).toBeGreaterThanOrEqual(4);
 });
