@@ -96,7 +96,8 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   }
 
   /** As {@link SstCursor.rowsAhead}. Files are taken to be like the one in the middle: there may be thousands. */
-  get rowsAhead(): number {
+  get rowsAhead(): number | undefined {
+    if (this.#forward && this.#index < 0) return undefined;
     const { filesAhead } = this;
     const own = this.#files[this.#index]?.rows ?? 0;
     if (own + filesAhead === 0) return 0;

@@ -187,6 +187,8 @@ export class ShardCursor {
   /** Tells each input its share of so many rows, by what it has ahead, and a standard deviation more. */
   #expect(rows: number, signal: AbortSignal | undefined): void {
     const ahead = this.#inputs.map((input) => input.rowsAhead);
+    // Seeks take turns: some may be made by this very load.
+    if (!ahead.every((each) => each !== undefined)) return;
     const all = ahead.reduce((sum, each) => sum + each, 0);
     for (const [at, input] of this.#inputs.entries()) {
       const share = (ahead[at] as number) / Math.max(1, all);

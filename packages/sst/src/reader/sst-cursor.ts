@@ -154,10 +154,9 @@ export class SstCursor implements BlockCursor {
     return this.#waiting && this.#ahead.isAskedFor(this.#wishOrdinal);
   }
 
-  /** About how many rows lie ahead of it, within its bounds and those of {@link limitReadAhead}; all, before its first move. Throws as a move does. */
-  get rowsAhead(): number {
-    if (!this.#waiting && this.#direction === 1 && this.#ordinal < this.#firstBlock)
-      return this.#summary.rows;
+  /** About how many rows lie ahead of it, within its bounds and those of {@link limitReadAhead}; `undefined` before its first move. Throws as a move does. */
+  get rowsAhead(): number | undefined {
+    if (!this.#waiting && this.#direction === 1 && this.#ordinal < this.#firstBlock) return undefined;
     return this.#rowsAheadInBlock() + this.#blocksAhead() * this.#rowsPerBlock;
   }
 

@@ -231,20 +231,20 @@ it('shows the same rows whatever was asked for early, across seeks and turns', a
 });
 
 describe('a cursor that is told what to expect', () => {
-  it('has all rows ahead until it moves, also out of the pool, and none at its end', async () => {
+  it('knows what lies ahead once it has moved, which one out of the pool has not', async () => {
     const sst = await new Scene().open();
     const cursor = sst.cursor();
-    expect(cursor.rowsAhead).toBe(ROWS);
+    expect(cursor.rowsAhead).toBeUndefined();
     cursor.seek(keyOf(3000));
-    expect(Math.abs(cursor.rowsAhead - 1000)).toBeLessThan(20);
+    expect(Math.abs(Number(cursor.rowsAhead) - 1000)).toBeLessThan(20);
     cursor.limitReadAhead(STRETCH_BYTES, { start: keyOf(2900), end: keyOf(3100) });
-    expect(Math.abs(cursor.rowsAhead - 100)).toBeLessThan(20);
+    expect(Math.abs(Number(cursor.rowsAhead) - 100)).toBeLessThan(20);
     cursor.seekBefore(keyOf(3050));
-    expect(Math.abs(cursor.rowsAhead - 150)).toBeLessThan(20);
+    expect(Math.abs(Number(cursor.rowsAhead) - 150)).toBeLessThan(20);
     expect(cursor.seekBefore(keyOf(0))).toBe(END);
     expect(cursor.rowsAhead).toBe(0);
     cursor.release();
-    expect(sst.cursor().rowsAhead).toBe(ROWS);
+    expect(sst.cursor().rowsAhead).toBeUndefined();
   });
 
   it('asks once for the blocks behind its own, and knows when it has come to them', async () => {
