@@ -23,8 +23,13 @@ const TYPED_ARRAYS: readonly TypedArray[] = ['Uint8Array', 'Uint32Array', 'Int32
 /** The largest size that may be asked for: beyond, a case would take the machine down instead of being found. */
 const REFUSED_BYTES = 2 ** 30;
 
-/** Installs a meter in this process. */
+/**
+ * Installs a meter in this process.
+ *
+ * @throws {Error} if there is one already.
+ */
 export function meterAllocations(): AllocationMeter {
+  if (Uint8Array.prototype.constructor !== Uint8Array) throw new Error('a process has one meter at a time');
   let largest = 0;
   const note = (bytes: number): void => {
     if (bytes > largest) largest = bytes;

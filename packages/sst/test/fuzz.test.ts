@@ -64,11 +64,12 @@ describe('a damaged or hostile file', { timeout: 120_000 }, () => {
   });
 
   it('is the same file whenever its case is run', async () => {
-    const run = async (first: number) => runCases(corpusOf(3, undefined), 3, first, first + 1);
     const whole = await runCases(corpusOf(3, undefined), 3, 400, 410);
-    const alone = await Promise.all(Array.from({ length: 10 }, async (_, at) => run(400 + at)));
     const together = noFigures();
-    for (const { figures } of alone) addFigures(together, figures);
+    for (let number = 400; number < 410; number += 1) {
+      const alone = await runCases(corpusOf(3, undefined), 3, number, number + 1);
+      addFigures(together, alone.figures);
+    }
     expect(together.kinds).toEqual(whole.figures.kinds);
     expect(together.texts).toEqual(whole.figures.texts);
     expect(together.rows).toBe(whole.figures.rows);
@@ -172,6 +173,15 @@ describe('the fuzzer', () => {
     } finally {
       meter.remove();
     }
-    expect(new Uint8Array(3)).toBeInstanceOf(Uint8Array);
+    expect(new Uint8Array(3).constructor).toBe(Uint8Array);
+  });
+
+  it('refuses a second meter, whose removal could put the first one back for good', () => {
+    const meter = meterAllocations();
+    try {
+      expect(meterAllocations).toThrow('one meter at a time');
+    } finally {
+      meter.remove();
+    }
   });
 });
