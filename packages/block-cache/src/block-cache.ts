@@ -128,6 +128,12 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
   let misses = 0;
   let loads = 0;
 
+  const keep = (key: number, value: V): void => {
+    if (value === undefined)
+      throw new ClorthoError('CLORTHO_INVALID', `a value is not undefined: key=${key}`);
+    resident.set(key, value, weigh(value));
+  };
+
   const startLoad = (key: number, load: Loader<V>, signal: AbortSignal | undefined): Promise<V> => {
     if (!Number.isSafeInteger(key)) return Promise.reject(invalidKey(key));
     let begin = (): void => undefined;
@@ -138,7 +144,7 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
         begin = () => void call(load, wanted).then(resolve, reject);
       }).then(
         (value) => {
-          if (land()) resident.set(key, value, weigh(value));
+          if (land()) keep(key, value);
           return value;
         },
         (error: unknown) => {
@@ -179,7 +185,7 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       return flight?.isAbandoned === false ? flight.join(signal) : startLoad(key, load, signal);
     },
     set(key, value) {
-      resident.set(key, value, weigh(value));
+      keep(key, value);
       flights.delete(key);
     },
     pin: (key) => resident.pin(key),

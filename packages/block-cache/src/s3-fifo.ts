@@ -160,8 +160,6 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
         throw new ClorthoError('CLORTHO_INVALID', `a weight is a positive integer: weight=${weight}`);
       }
       if (!Number.isSafeInteger(key)) throw invalidKey(key);
-      if (value === undefined)
-        throw new ClorthoError('CLORTHO_INVALID', `a value is not undefined: key=${key}`);
       const previous = known.get(key);
       const queue = previous === undefined || previous.queue === small ? small : main;
       const uses = previous === undefined || previous.queue === ghosts ? 0 : previous.uses;

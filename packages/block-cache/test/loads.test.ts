@@ -196,3 +196,8 @@ it('deletes the keys between bounds that are no keys', () => {
   cache.deleteRange(-(2 ** 53) - 4, Number.MIN_SAFE_INTEGER + 2);
   expect([0, 1, 2, 3].map((key) => cache.has(key))).toEqual([true, false, false, true]);
 });
+
+it('`undefined` is refused before it is weighed', () => {
+  const cache = blockCache({ bytesMax: 100, weigh: (block: Uint8Array) => block.length });
+  expect(() => cache.set(1, undefined as never)).toThrow('a value is not undefined');
+});

@@ -98,7 +98,7 @@ export interface DiskCache {
   ): Promise<Uint8Array | undefined>;
   /**
    * Returns what {@link DiskCache.get} does, fetching the pages that are missing and writing them to the cache in the
-   * background. Concurrent reads share fetches of pages; those that are next to each other become one.
+   * background. Concurrent reads share fetches of whole pages; those that are next to each other become one.
    *
    * `fetch` is asked for ranges of whole pages, within the object, or for just the range if the cache would take none of them in.
    * `signal` ends the wait for fetches, and those that nobody else waits for.
@@ -114,18 +114,20 @@ export interface DiskCache {
   ): Promise<Uint8Array>;
   /**
    * Caches the pages that lie wholly within `bytes`, which begin at `offset` of the object and must not change until the
-   * call resolves, to the number of bytes that are cached. What exceeds the queue is not.
+   * call resolves, to the number of bytes that were written or seem to be there. What exceeds the queue is not; more than the cache holds
+   * pushes out its own beginning.
    */
   put(object: CachedObject, offset: number, bytes: Uint8Array): Promise<number>;
   /**
    * Fetches what is missing of a range, a few pages at a time, and resolves once it is written, to the number of bytes
-   * that were. Pushes out no page that was written or asked for since the cache was opened, and asks only for those that there is room for when
-   * their turn comes. Calls wait for each other where the queue would not hold what all of them fetch.
+   * that were. Pushes out no page that was written or asked for since the cache was opened, and asks for none that finds no room when
+   * its turn comes: 2 MiB may compete for the last of it. A page whose tag a crash has left passes for cached until it is read.
+   * Calls wait for each other where the queue would not hold what all of them fetch.
    *
    * @throws as {@link DiskCache.read} does; `CLORTHO_ABORTED`.
    */
   warm(object: CachedObject, fetch: FetchRange, options?: WarmOptions): Promise<number>;
-  /** Removes an object. Fetches of it that are in flight reach their callers and not the cache. */
+  /** Removes an object. Fetches of it that are in flight reach their callers and not the cache; a `warm` of it goes on. */
   delete(object: CachedObject): Promise<void>;
   /** Resolves once every page that waits to be written has been, or has not been kept. */
   settled(): Promise<void>;
@@ -231,9 +233,9 @@ function diskCache({
       const keys = keysOf(object, offset, length);
       const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length)));
       count(parts);
-      const missing = keys.filter(
-        (key, index) => parts[index] === undefined && writer.find(key) === undefined,
-      );
+      // Before anything is fetched, for `fetch` may use the cache.
+      const queued = keys.map((key) => writer.find(key));
+      const missing = keys.filter((_, index) => parts[index] === undefined && queued[index] === undefined);
       const missedOf = (key: PageKey): PageRange => cut(key, offset, length);
       const isRefused = (): boolean =>
         onlyKnown &&
@@ -244,7 +246,7 @@ function diskCache({
         return copyBytes(await abortable(loader.pass(object.name, fetch, offset, length, signal), signal));
       const flights = loader.load(missing, fetch, onlyKnown ? missedOf : () => undefined, signal);
       const whole = keys.map(async (key, index) => {
-        const payload = writer.find(key) ?? flights[missing.indexOf(key)]?.payload;
+        const payload = queued[index] ?? flights[missing.indexOf(key)]?.payload;
         return (
           parts[index] ?? copyBytes(((await payload) as Uint8Array).subarray(...cut(key, offset, length)))
         );

@@ -9,7 +9,8 @@
  * A page that is read once never comes back, and writing it to disk costs the disk a page and the cache another one.
  * So a full set takes a page in only when it was missed before, within as many misses as the set has ways: a scan
  * passes by, and writes nothing. The page where one long read of a scan ends and the next one begins was missed once: a read that
- * goes on where the last one of the page ended does not count, the first time.
+ * goes on from the last one of the page, forwards or backwards, does not count. A scan of small reads would ask the source for each, so the
+ * third brings the page in, in place of the last one that came in this way.
  *
  * Warming takes free ways, and those of pages that this process has never asked for: an earlier one may have left them of objects that are gone.
  *
@@ -43,8 +44,13 @@ export interface PageSet {
   changes: number;
   /** A ring of tags that were missed and are not here. */
   readonly ghosts: Uint32Array;
-  /** By ghost: where in the page the read ended that missed it; 0 if it was pushed out. */
+  /** By ghost: where in the page the read began and ended that missed it last; both 0 if it was pushed out. */
+  readonly missedFrom: Uint32Array;
   readonly missedTo: Uint32Array;
+  /** By ghost: 1 if that read went on from another. */
+  readonly wentOn: Uint8Array;
+  /** The tag of the last page that came in for a scan; 0 if none has. */
+  scanned: number;
   hand: number;
   ghostHand: number;
 }
@@ -66,7 +72,10 @@ export function pageSet(ways: number): PageSet {
     changedAt: new Uint32Array(ways),
     changes: 0,
     ghosts: new Uint32Array(ways),
+    missedFrom: new Uint32Array(ways),
     missedTo: new Uint32Array(ways),
+    wentOn: new Uint8Array(ways),
+    scanned: 0,
     hand: 0,
     ghostHand: 0,
   };
@@ -140,24 +149,27 @@ export function takeWay(set: PageSet, tag: number, missed?: Missed, mayGrow = tr
   }
   const ghost = set.ghosts.indexOf(tag);
   if (ghost >= 0) set.ghosts[ghost] = 0;
-  const victim = findVictim(set);
+  const isScanned = missed !== undefined && goesOn(set, ghost, missed);
+  const left = isScanned && set.scanned !== 0 ? set.tags.indexOf(set.scanned) : -1;
+  const victim = left >= 0 ? left : findVictim(set);
   if (victim === undefined) return undefined;
-  haunt(set, set.tags[victim] as number, 0);
+  if (set.tags[victim] === set.scanned) set.scanned = 0;
+  if (isScanned) set.scanned = tag;
+  haunt(set, set.tags[victim] as number, [0, 0]);
   return take(set, victim);
 }
 
 /** Tells whether a page of which a range is missed is not taken in where no way is free. */
-export function isStranger(set: PageSet, tag: number, [start]: PageRange): boolean {
+export function isStranger(set: PageSet, tag: number, missed: PageRange): boolean {
   const ghost = set.ghosts.indexOf(tag);
-  return ghost < 0 || (start > 0 && start === set.missedTo[ghost]);
+  return ghost < 0 || (goesOn(set, ghost, missed) && set.wentOn[ghost] === 0);
 }
 
 /** Remembers the miss of a stranger. */
-export function turnAway(set: PageSet, tag: number, [, end]: PageRange): void {
+export function turnAway(set: PageSet, tag: number, missed: PageRange): void {
   const ghost = set.ghosts.indexOf(tag);
-  if (ghost < 0) haunt(set, tag, end);
-  // Once: who comes by many small reads would ask the source for each.
-  else set.missedTo[ghost] = 0;
+  if (ghost < 0) haunt(set, tag, missed);
+  else noteMiss(set, ghost, missed, 1);
 }
 
 /** Ends what {@link takeWay} or {@link takeBackWay} began: the way holds the tag, or is free if `tag` is 0. */
@@ -206,8 +218,18 @@ function findVictim(set: PageSet): number | undefined {
   return undefined;
 }
 
-function haunt(set: PageSet, tag: number, missedTo: number): void {
+function goesOn({ missedFrom, missedTo }: PageSet, ghost: number, [start, end]: PageRange): boolean {
+  return (start > 0 && start === missedTo[ghost]) || end === missedFrom[ghost];
+}
+
+function haunt(set: PageSet, tag: number, missed: PageRange): void {
   set.ghosts[set.ghostHand] = tag;
-  set.missedTo[set.ghostHand] = missedTo;
+  noteMiss(set, set.ghostHand, missed, 0);
   set.ghostHand = (set.ghostHand + 1) % set.ghosts.length;
+}
+
+function noteMiss(set: PageSet, ghost: number, [start, end]: PageRange, wentOn: 0 | 1): void {
+  set.missedFrom[ghost] = start;
+  set.missedTo[ghost] = end;
+  set.wentOn[ghost] = wentOn;
 }

@@ -120,6 +120,15 @@ describe('reading through', () => {
     expectBytes(await cache.read(object, 0, 10, fetchOf(object).fetch), bytesOf(object, 0, 10));
   });
 
+  it('tells what a fetch threw that has put the page itself', async () => {
+    const { cache } = await opened(16);
+    const fetch = (offset: number, length: number): Promise<Uint8Array> => {
+      void cache.put(object, offset, bytesOf(object, offset, length));
+      return Promise.reject(new Error('no luck'));
+    };
+    await expect(cache.read(object, 0, 10, fetch)).rejects.toThrow('no luck');
+  });
+
   it('refuses an object that comes back short or long, and keeps nothing of it', async () => {
     const { cache } = await opened(16);
     for (const extra of [-1, 1]) {
@@ -161,6 +170,29 @@ describe('a scan through a full cache', () => {
     expectBytes(await cache.get(kept, 0, kept.bytes), bytesOf(kept, 0, kept.bytes));
     await scan();
     expect(cache.stats().evictions).toBeGreaterThan(0);
+  });
+
+  it.each([
+    { pages: 0.75, direction: 'backwards', written: 0, left: 8 },
+    { pages: 1.75, direction: 'backwards', written: 0, left: 8 },
+    { pages: 0.125, direction: 'forwards', written: 20, left: 7 },
+    { pages: 0.125, direction: 'backwards', written: 20, left: 7 },
+  ])('$direction, by $pages pages, writes $written and leaves $left of 8', async (scan) => {
+    const { cache } = await opened(8);
+    const [kept, long] = [objectOf('kept', 8 * PAGE), objectOf('long', 20 * PAGE)];
+    await cache.put(kept, 0, bytesOf(kept, 0, kept.bytes));
+    const stretch = scan.pages * PAGE;
+    const offsets = Array.from({ length: Math.ceil(long.bytes / stretch) }, (_, step) => step * stretch);
+    const { fetch, asked } = fetchOf(long);
+    for (const offset of scan.direction === 'forwards' ? offsets : offsets.reverse()) {
+      const length = Math.min(stretch, long.bytes - offset);
+      expectBytes(await cache.read(long, offset, length, fetch), bytesOf(long, offset, length));
+      await cache.settled();
+    }
+    const pages = await Promise.all(Array.from({ length: 8 }, (_, page) => cache.get(kept, page * PAGE, 1)));
+    expect(pages.filter((page) => page !== undefined)).toHaveLength(scan.left);
+    expect(cache.stats().written - 8).toBe(scan.written);
+    expect(asked.length).toBeLessThanOrEqual(3 * 20);
   });
 });
 

@@ -202,9 +202,10 @@ export class BlockReader {
     signal: AbortSignal | undefined,
     onProgress: OnProgress | undefined,
   ): Promise<number> {
+    if (this.#whole !== undefined || this.#cache === undefined) return 0;
     const { index } = this.#tail;
     let loaded = 0;
-    for (let at = this.#whole === undefined ? first : end; at < end; ) {
+    for (let at = first; at < end; ) {
       if (this.isCached(at)) {
         at += 1;
         continue;
@@ -218,7 +219,7 @@ export class BlockReader {
         if (this.isCached(at)) continue;
         const block = this.decode(at, bytes, offset);
         if (!claim(block.weight)) return loaded;
-        this.#cache?.set(this.#firstCacheKey + at, block);
+        this.#cache.set(this.#firstCacheKey + at, block);
         loaded += index.endAt(at) - index.offsetAt(at);
         await onProgress?.(loaded);
       }

@@ -14,5 +14,6 @@ export interface SstScanOptions extends KeyBounds {
   readonly mayMatch?: MayMatch | undefined;
   /** How many bytes of blocks to read at once. Default 256 KiB; 0 reads single blocks through the cache. */
   readonly readAheadBytes?: number | undefined;
+  /** Ends the scan where it has to read, also if the source does not heed it. */
   readonly signal?: AbortSignal | undefined;
 }

@@ -1,5 +1,5 @@
 /** Scans of one file: rows as objects, for callers that do not need the cursor's speed. */
-import { ClorthoError, copyBytes, intervalOf } from '@clortho/base';
+import { abortable, ClorthoError, copyBytes, intervalOf } from '@clortho/base';
 import { checkAsOf, checkBytes } from '../arguments.ts';
 import { BLOCKED, ROW, type Row, type Step } from '../row.ts';
 import type { RangeDeleteIndex } from './range-delete-index.ts';
@@ -32,7 +32,7 @@ export async function* scanRows(
   });
   const arrived = async (first: Step): Promise<boolean> => {
     let step = first;
-    while (step === BLOCKED) step = await cursor.load(signal);
+    while (step === BLOCKED) step = await abortable(cursor.load(signal), signal);
     return step === ROW;
   };
   const move = (): Step =>

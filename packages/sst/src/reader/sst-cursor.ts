@@ -128,7 +128,7 @@ export class SstCursor implements BlockCursor {
     this.#upper = upper;
     // At the end of time nothing has begun later, and what has no end has not ended.
     this.#asOf = asOf < NEVER ? asOf : Number.POSITIVE_INFINITY;
-    this.#firstBlock = lower === undefined ? 0 : Math.max(0, index.find(lower, Number.POSITIVE_INFINITY));
+    this.#firstBlock = lower === undefined ? 0 : firstBlockFrom(index, lower);
     this.#endBlock = upper === undefined ? index.blocks : index.find(upper, Number.POSITIVE_INFINITY) + 1;
     this.#ordinal = this.#firstBlock - 1;
     this.#pool = pool;
@@ -540,4 +540,10 @@ export class SstCursor implements BlockCursor {
       this.#wish === LOWER_BOUND && this.#index.isFollowedBy(ordinal, this.#wishKey) && isWanted(ordinal + 1);
     return this.#ahead.load(ordinal, direction, from, needsNext, isWanted, signal);
   }
+}
+
+/** Returns the first block that may have a row of `key` or of a higher one. */
+function firstBlockFrom(index: BlockIndex, key: Uint8Array): number {
+  const ordinal = index.find(key, Number.POSITIVE_INFINITY);
+  return ordinal < 0 || index.isBelow(ordinal, key) ? ordinal + 1 : ordinal;
 }

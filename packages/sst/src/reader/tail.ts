@@ -5,7 +5,7 @@
  * - A file that is opened has a whole tail: every section passed its checksum and decoded, but for the partitions of a
  *   large index, which passed their checksums and are decoded when they are first needed.
  */
-import { ClorthoError, concatBytes } from '@clortho/base';
+import { ClorthoError, concatBytes, throwIfAborted } from '@clortho/base';
 import type { BlockIndex } from '../block-index/block-index.ts';
 import { decodeBlockIndex } from '../block-index/decode-block-index.ts';
 import {
@@ -112,7 +112,7 @@ export function decodeTail(
   return { footer, origin, index, filter, rangeDeletes, properties, timestamp: uniform };
 }
 
-/** Reads exactly `length` bytes. Throws `CLORTHO_CORRUPT` if the source gives another number. */
+/** Reads exactly `length` bytes. Throws `CLORTHO_CORRUPT` if the source gives another number; `CLORTHO_ABORTED`. */
 export async function readExactly(
   source: SstSource,
   offset: number,
@@ -120,7 +120,15 @@ export async function readExactly(
   name: string,
   signal: AbortSignal | undefined,
 ): Promise<Uint8Array> {
-  const bytes = await source.read(offset, length, signal);
+  throwIfAborted(signal);
+  let bytes: Uint8Array;
+  try {
+    bytes = await source.read(offset, length, signal);
+  } catch (error) {
+    // A source says that it was aborted in words of its own.
+    throwIfAborted(signal);
+    throw error;
+  }
   if (bytes.length !== length)
     throw corruptFile(name, offset, `read gave ${bytes.length} of ${length} bytes`);
   return bytes;

@@ -1,7 +1,8 @@
 import { type Hash64, hashBytes } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { minMax } from '../../src/collector/min-max.ts';
-import { Sst } from '../../src/reader/sst.ts';
+import type { SstSource } from '../../src/reader/source.ts';
+import { Sst, type SstOpenOptions } from '../../src/reader/sst.ts';
 import { BLOCKED, END, NEVER, PUT, ROW, type Row, type Step } from '../../src/row.ts';
 import { encodeSst } from '../../src/writer/encode-sst.ts';
 import { SstWriter } from '../../src/writer/sst-writer.ts';
@@ -35,6 +36,58 @@ it('a cursor that is released twice serves one read at a time', async () => {
   cursor.release();
   const found = await Promise.all([5, 1500].map((index) => sst.get(keyOf(index))));
   expect(found.map((row) => row?.timestamp)).toEqual([5, 1500]);
+});
+
+describe('a signal', () => {
+  const aborted = { code: 'CLORTHO_ABORTED' };
+  const cache = () => ({ cache: mapCache(), file: 0 });
+
+  /** Opens the file; from then on, `read` answers. */
+  async function openedWith(read: SstSource['read'], options: Partial<SstOpenOptions> = {}): Promise<Sst> {
+    const source = { read: sourceOf(bytes).read };
+    const sst = await Sst.open(source, { size: bytes.length, ...options });
+    source.read = read;
+    return sst;
+  }
+
+  it('that has aborted lets nothing be read', async () => {
+    const sst = await openedWith(() => expect.fail('it was read'), { cache: cache() });
+    const signal = AbortSignal.abort();
+    await expect(sst.scan({ signal }).next()).rejects.toMatchObject(aborted);
+    await expect(sst.load(keyOf(0), undefined, () => true, signal)).rejects.toMatchObject(aborted);
+    await expect(Sst.open(sourceOf(bytes), { size: bytes.length }, signal)).rejects.toMatchObject(aborted);
+  });
+
+  it('ends a scan whose source does not answer', async () => {
+    const sst = await openedWith(() => new Promise(() => undefined));
+    const abort = new AbortController();
+    const row = sst.scan({ signal: abort.signal }).next();
+    abort.abort();
+    await expect(row).rejects.toMatchObject(aborted);
+  });
+
+  it('that the source heeds is told in our words', async () => {
+    const abort = new AbortController();
+    const sst = await openedWith(async () => {
+      abort.abort();
+      throw abort.signal.reason;
+    });
+    await expect(sst.get(keyOf(5), { signal: abort.signal })).rejects.toMatchObject(aborted);
+  });
+});
+
+it('nothing is loaded for a cache that is not there', async () => {
+  const sst = await Sst.open(sourceOf(bytes), { size: bytes.length });
+  expect(await sst.load(keyOf(0), undefined, () => true)).toBe(0);
+});
+
+it('a scan of large values reads none before its first key', async () => {
+  const large = manyRows(5).map((row) => ({ ...row, value: new Uint8Array(2000) }));
+  const sst = Sst.openBytes(encodeSst(large, { blockBytes: 1000 }).bytes);
+  const cursor = sst.cursor({ lower: keyOf(3) });
+  expect([cursor.seekFirst(), cursor.timestamp, cursor.blocksRead]).toEqual([ROW, 3, 1]);
+  expect(cursor.previous()).toBe(END);
+  expect(sst.cursor({ lower: keyOf(5) }).seekLast()).toBe(END);
 });
 
 it('a cursor that is released keeps no block alive', async () => {
