@@ -7,9 +7,18 @@
  *
  * Invariants:
  * - Nobody is told of another one's abort: whoever finds the work abandoned begins it anew.
+ * - Nothing is kept of a caller who has given up: work that hangs may see any number of them.
  * - Work that is begun by a caller without a signal has none either, and costs nothing for it.
  */
-import { abortable, abortedError } from './abort.ts';
+import { abortedError, addAbortListener, removeAbortListener } from './abort.ts';
+
+/** A caller who may give up. */
+interface Waiter<T> {
+  readonly resolve: (value: T) => void;
+  readonly reject: (error: unknown) => void;
+  readonly signal: AbortSignal;
+  readonly giveUp: () => void;
+}
 
 /** See the module. */
 export class Flight<T> {
@@ -17,6 +26,7 @@ export class Flight<T> {
   readonly outcome: Promise<T>;
   readonly #stop: AbortController | undefined;
   #waiting = 0;
+  #waiters: Set<Waiter<T>> | undefined;
 
   /** Begins `work`, which must not throw at once. Unless its first callers `mayLeave`, nothing ends it. */
   constructor(mayLeave: boolean, work: (signal: AbortSignal | undefined) => Promise<T>) {
@@ -40,10 +50,34 @@ export class Flight<T> {
     if (signal?.aborted === true) return Promise.reject(abortedError(signal));
     this.#waiting += 1;
     if (signal === undefined) return this.outcome;
-    return abortable(this.outcome, signal, () => {
-      this.#waiting -= 1;
-      if (this.#waiting === 0) this.#stop?.abort(signal.reason);
-      return true;
+    const waiters = (this.#waiters ??= this.#follow());
+    return new Promise((resolve, reject) => {
+      const giveUp = (): void => {
+        waiters.delete(waiter);
+        this.#waiting -= 1;
+        if (this.#waiting === 0) this.#stop?.abort(signal.reason);
+        reject(abortedError(signal));
+      };
+      const waiter = { resolve, reject, signal, giveUp };
+      waiters.add(waiter);
+      addAbortListener(signal, giveUp);
     });
+  }
+
+  /** Returns who is told of the outcome: what `then` is given cannot be taken back. */
+  #follow(): Set<Waiter<T>> {
+    const waiters = new Set<Waiter<T>>();
+    const end = (tell: (waiter: Waiter<T>) => void): void => {
+      this.#waiters = undefined;
+      for (const waiter of waiters) {
+        removeAbortListener(waiter.signal, waiter.giveUp);
+        tell(waiter);
+      }
+    };
+    this.outcome.then(
+      (value) => end(({ resolve }) => resolve(value)),
+      (error: unknown) => end(({ reject }) => reject(error)),
+    );
+    return waiters;
   }
 }

@@ -1,4 +1,6 @@
 /** Loads that several reads wait for: they end with the last of them, and no sooner. */
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { abortable } from '@clortho/base';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
@@ -129,4 +131,35 @@ it('a block that is loaded counts as missed once, and a file that is opened, too
   await store.warm();
   await store.warm();
   expect((await store.stats()).blockCache).toMatchObject({ misses: 4, hits: blockCache.hits });
+});
+
+it('callers who give up on a file that never opens leave nothing behind', async () => {
+  const backends = newBackends();
+  const writer = await open('memory:', { ...quiet, ...backends });
+  const keys = Array.from({ length: 100 }, (_, row) => keyOf(row));
+  await writer.write(keys.map((key, row) => ({ type: 'put', key, value: noise(row, 1000) })));
+  await writer.close();
+  const gate = newGate();
+  const objects = hookedObjects(backends.objects, (call, key, signal) =>
+    call === 'get' && key.startsWith('sst/') ? abortable(gate.wait(), signal) : undefined,
+  );
+  const store = await open('memory:', { ...quiet, ...backends, objects });
+  onTestFinished(() => store.close());
+  setFlagsFromString('--expose-gc');
+  const heapAfter = async (rounds: number): Promise<number> => {
+    for (let round = 0; round < rounds; round += 1) {
+      const stop = new AbortController();
+      const reads = keys.map((key) => codeOf(() => store.get(key, { signal: stop.signal })));
+      await new Promise(setImmediate);
+      stop.abort();
+      await Promise.all(reads);
+    }
+    (runInNewContext('gc') as () => void)();
+    return process.memoryUsage().heapUsed;
+  };
+  const before = await heapAfter(100);
+  // Each had left 200 bytes and more.
+  expect((await heapAfter(400)) - before).toBeLessThan(400 * keys.length * 50);
+  gate.open();
+  expect(await store.get(keyOf(7))).toEqual(noise(7, 1000));
 });

@@ -6,7 +6,7 @@
  *     writing(task) --breaker allows?--> the file still has its name? ---'
  *
  * Invariants:
- * - `reading` and `writing` reject only for bugs of ours, and end even if the disk never answers.
+ * - `reading` and `writing` reject only for bugs of ours, or for a signal, and end even if the disk never answers.
  * - What waits for others has not failed: only tasks under way are late. But reads do not wait for long: then all that wait are given up.
  * - Where pages failed or were slow, only pages show that this is over: tags are few, and the system has them in memory.
  * - Each kind tells that it stopped once, and that it goes on once.
@@ -71,10 +71,10 @@ export interface DiskAccess {
   canRead(): boolean;
   /** Tells whether pages can be written: what cannot be read again is not worth it. */
   canWrite(): boolean;
-  /** Runs a task that reads; `undefined` if it could not, or failed. */
-  reading<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
+  /** Runs a task that reads; `undefined` if it could not, or failed. If `signal` aborts before its turn, it is `CLORTHO_ABORTED` instead. */
+  reading<T>(task: (io: FileIo) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
   /** As `reading`, of a task that reads a page. */
-  readingPage<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
+  readingPage<T>(task: (io: FileIo) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
   /** Runs a task that writes; `undefined` if it could not, or failed. */
   writing<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
   /** As `writing`, of a task that overwrites what is there: that works on a full disk, too, and says nothing about it. */
@@ -147,12 +147,16 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     },
   });
 
-  const read = <T>(task: (io: FileIo) => Promise<T>, isPage: boolean): Promise<T | undefined> => {
+  const read = <T>(
+    task: (io: FileIo) => Promise<T>,
+    isPage: boolean,
+    signal: AbortSignal | undefined,
+  ): Promise<T | undefined> => {
     const since = options.clock.monotonic();
     return reads.places.run(async () => {
       waitedMs = options.clock.monotonic() - since;
       return mayRead() ? attempt(reads, task, () => true, verdictOfRead(isPage, idleMs())) : undefined;
-    });
+    }, signal);
   };
 
   const openFile = async (): Promise<SharedFile | undefined> => {
@@ -246,8 +250,8 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     },
     canRead: mayRead,
     canWrite: () => mayRead() && mayTry(writes),
-    reading: (task) => read(task, false),
-    readingPage: (task) => read(task, true),
+    reading: (task, signal) => read(task, false, signal),
+    readingPage: (task, signal) => read(task, true, signal),
     writing: (task) => write(task, { succeeded: () => writes.succeeded() }),
     clearing: (task) => write(task),
     async close() {

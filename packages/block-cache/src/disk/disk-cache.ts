@@ -69,6 +69,8 @@ export interface DiskCacheStats {
 export interface GetOptions {
   /** The caller goes on to {@link DiskCache.read} unless all is cached: then the pages count as hits and misses there, and not here as well. */
   readonly willRead?: boolean | undefined;
+  /** Ends the wait behind other reads of the disk, with `CLORTHO_ABORTED`. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Options of {@link DiskCache.warm}. */
@@ -101,7 +103,7 @@ export interface DiskCache {
    * background. Concurrent reads share fetches of whole pages; those that are next to each other become one.
    *
    * `fetch` is asked for ranges of whole pages, within the object, or for just the range if the cache would take none of them in.
-   * `signal` ends the wait for fetches, and those that nobody else waits for.
+   * `signal` ends the wait behind other reads of the disk, that for fetches, and those that nobody else waits for.
    *
    * @throws whatever `fetch` throws, to every caller that shares it; `CLORTHO_ABORTED`; `CLORTHO_CORRUPT` if it returns another length.
    */
@@ -185,11 +187,18 @@ function diskCache({
     return [Math.max(0, offset - from), Math.min(key.length, offset + length - from)];
   };
 
-  const lookUp = async (key: PageKey, offset: number, length: number): Promise<Uint8Array | undefined> => {
+  const lookUp = async (
+    key: PageKey,
+    offset: number,
+    length: number,
+    signal: AbortSignal | undefined,
+  ): Promise<Uint8Array | undefined> => {
     const [start, end] = cut(key, offset, length);
     const queued = writer.find(key);
     // Not `slice`: on a Buffer, which a fetch may return, that is a view.
-    return queued === undefined ? await store.read(key, start, end) : copyBytes(queued.subarray(start, end));
+    return queued === undefined
+      ? await store.read(key, start, end, signal)
+      : copyBytes(queued.subarray(start, end));
   };
 
   const count = (parts: readonly (Uint8Array | undefined)[]): void => {
@@ -224,14 +233,14 @@ function diskCache({
   return {
     async get(object, offset, length, options) {
       const keys = keysOf(object, offset, length);
-      const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length)));
+      const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length, options?.signal)));
       const isWhole = parts.every((part) => part !== undefined);
       if (isWhole || options?.willRead !== true) count(parts);
       return isWhole ? joined(parts) : undefined;
     },
     async read(object, offset, length, fetch, signal) {
       const keys = keysOf(object, offset, length);
-      const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length)));
+      const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length, signal)));
       count(parts);
       // Before anything is fetched, for `fetch` may use the cache.
       const queued = keys.map((key) => writer.find(key));

@@ -50,8 +50,8 @@ export interface PageCounters {
 /** See the module. */
 export interface PageStore {
   readonly counters: Readonly<PageCounters>;
-  /** Returns `[start, end)` of a page, bytes that are the caller's, or `undefined`. */
-  read(key: PageKey, start: number, end: number): Promise<Uint8Array | undefined>;
+  /** Returns `[start, end)` of a page, bytes that are the caller's, or `undefined`. `signal` ends the wait for the disk, with `CLORTHO_ABORTED`. */
+  read(key: PageKey, start: number, end: number, signal?: AbortSignal): Promise<Uint8Array | undefined>;
   /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for. */
   hasRoomFor(key: PageKey): Promise<boolean>;
   /** Tells whether none of these pages, of which ranges were just missed, would be taken in. Then these misses are remembered. */
@@ -97,10 +97,10 @@ export function pageStore(
   const setOf = (key: PageKey): number => key.place % sets;
   const positionOf = (key: PageKey, way: number): number => slotPosition(geometry, setOf(key), way);
 
-  const refresh = async (index: number): Promise<PageSet | undefined> => {
+  const refresh = async (index: number, signal?: AbortSignal): Promise<PageSet | undefined> => {
     const since = known.get(index)?.changes ?? 0;
     const bytes = new Uint8Array(4 * ways);
-    const read = await access.reading((io) => io.read(bytes, tagPosition(geometry, index, 0)));
+    const read = await access.reading((io) => io.read(bytes, tagPosition(geometry, index, 0)), signal);
     if (read === undefined) return undefined;
     counters.bytesRead += read;
     const set = known.get(index) ?? pageSet(ways);
@@ -109,13 +109,11 @@ export function pageStore(
     return set;
   };
 
-  const loaded = async (key: PageKey): Promise<PageSet | undefined> =>
-    known.get(setOf(key)) ?? (await refresh(setOf(key)));
-
   const readSlot = async (
     key: PageKey,
     way: number,
     range: PageRange,
+    signal: AbortSignal | undefined,
   ): Promise<SlotContents | 'not read' | undefined> => {
     const position = positionOf(key, way);
     const read = { hasBegun: false, isUnderWay: false };
@@ -130,7 +128,7 @@ export function pageStore(
       } finally {
         read.isUnderWay = false;
       }
-    });
+    }, signal);
     if (read.isUnderWay) stuck.add(position); // It was given up.
     return read.hasBegun ? contents : 'not read';
   };
@@ -146,10 +144,16 @@ export function pageStore(
     else failWay(set, way, key.tag);
   };
 
-  const readFrom = async (set: PageSet, key: PageKey, range: PageRange, isFresh: boolean): Promise<Found> => {
+  const readFrom = async (
+    set: PageSet,
+    key: PageKey,
+    range: PageRange,
+    isFresh: boolean,
+    signal: AbortSignal | undefined,
+  ): Promise<Found> => {
     for (let way = set.tags.indexOf(key.tag); way >= 0; way = set.tags.indexOf(key.tag, way + 1)) {
       if (stuck.has(positionOf(key, way))) return 'failed';
-      const contents = await readSlot(key, way, range);
+      const contents = await readSlot(key, way, range, signal);
       if (contents === 'not read') return 'failed';
       if (contents === undefined) {
         // A bad spot of the disk is left alone from now on, unless it is all of it.
@@ -194,14 +198,14 @@ export function pageStore(
 
   return {
     counters,
-    async read(key, start, end) {
-      const set = await loaded(key);
+    async read(key, start, end, signal) {
+      const set = known.get(setOf(key)) ?? (await refresh(setOf(key), signal));
       if (set === undefined) return undefined;
       const range = [start, end] as const;
-      let found = await readFrom(set, key, range, false);
+      let found = await readFrom(set, key, range, false, signal);
       if (found === 'absent') {
-        const fresh = await refresh(setOf(key));
-        found = fresh === undefined ? 'failed' : await readFrom(fresh, key, range, true);
+        const fresh = await refresh(setOf(key), signal);
+        found = fresh === undefined ? 'failed' : await readFrom(fresh, key, range, true, signal);
       }
       return typeof found === 'string' ? undefined : found;
     },

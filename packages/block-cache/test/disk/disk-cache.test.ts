@@ -122,11 +122,13 @@ describe('reading through', () => {
 
   it('tells what a fetch threw that has put the page itself', async () => {
     const { cache } = await opened(16);
+    let put: Promise<number> | undefined;
     const fetch = (offset: number, length: number): Promise<Uint8Array> => {
-      void cache.put(object, offset, bytesOf(object, offset, length));
+      put = cache.put(object, offset, bytesOf(object, offset, length));
       return Promise.reject(new Error('no luck'));
     };
     await expect(cache.read(object, 0, 10, fetch)).rejects.toThrow('no luck');
+    expect(await put).toBe(PAGE);
   });
 
   it('refuses an object that comes back short or long, and keeps nothing of it', async () => {
@@ -152,6 +154,32 @@ describe('reading through', () => {
     expectBytes(await cache.get(object, 0, 100), bytesOf(object, 0, 100));
   });
 });
+
+describe.each(['cached', 'missing'])(
+  'who gives up behind other reads of the disk, for a page that is %s,',
+  (page) => {
+    it.each(['get', 'read'])('is told so at once by %s, and costs the disk nothing', async (call) => {
+      const { cache, files } = await opened(16);
+      await cache.put(object, 0, bytesOf(object, 0, 4 * PAGE));
+      const gate = gateAt('read', files);
+      const others = Promise.all([0, 1, 2].map((other) => cache.get(object, other * PAGE, 1)));
+      await gate.reached;
+      const stop = new AbortController();
+      const offset = page === 'cached' ? 3 * PAGE : 4 * PAGE;
+      const { signal } = stop;
+      const late =
+        call === 'get'
+          ? cache.get(object, offset, 1, { signal })
+          : cache.read(object, offset, 1, fetchOf(object).fetch, signal);
+      await new Promise(setImmediate);
+      stop.abort();
+      await expect(late).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
+      gate.open();
+      await others;
+      expect(cache.stats()).toMatchObject({ hits: 3, misses: 0, failures: 0, state: 'on' });
+    });
+  },
+);
 
 describe('a scan through a full cache', () => {
   it('leaves no trace, though its reads end within pages; what is read again does', async () => {

@@ -127,12 +127,18 @@ export class StoredFiles {
   }
 
   /** Returns exactly `length` bytes if they lie on this machine, else `undefined`: at once, unless the disk has to be asked. */
-  readNear(file: StoredFile, offset: number, length: number): Promise<Uint8Array | undefined> | undefined {
+  readNear(
+    file: StoredFile,
+    offset: number,
+    length: number,
+    signal?: AbortSignal,
+  ): Promise<Uint8Array | undefined> | undefined {
     const { disk } = this.#context;
     if (file.content !== undefined || this.#leaving.has(file.id)) return undefined;
     // One that takes nothing in would lack most, and requests for what it lacks would not be joined any more.
-    if (disk?.stats().state === 'on') return disk.get(this.#cached(file), offset, length, { willRead: true });
-    return this.isLocal ? this.#get(file.id, offset, length) : undefined;
+    if (disk?.stats().state === 'on')
+      return disk.get(this.#cached(file), offset, length, { willRead: true, signal });
+    return this.isLocal ? this.#get(file.id, offset, length, signal) : undefined;
   }
 
   /** Returns exactly `length` bytes that nobody will ask for again. */

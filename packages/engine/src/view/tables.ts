@@ -7,10 +7,17 @@
  * - What is damaged is `CLORTHO_CORRUPT` naming the object; what is gone, or too short, is `stored-files.ts`'s to tell.
  */
 
-import { abortable, type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
+import { type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
 import { type BlockCache, blockCache } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
-import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
+import {
+  type Block,
+  type ClaimRoom,
+  type CollectorDefinition,
+  Sst,
+  type SstOpenOptions,
+  type SstSource,
+} from '@clortho/sst';
 import { copyInTurns, Pace } from '../pace.ts';
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, tailWeightOf } from './open-file.ts';
@@ -33,6 +40,9 @@ const AT_ONCE_BLOCKS_MAX = 16;
 const AT_ONCE_FILES_MAX = 16;
 /** They stay with their tails, while open files take no more than this part of their budget. */
 const AT_ONCE_FRACTION = 1 / 2;
+/** Blocks are read around others while this part of the budget stays free, and no more than so much of them is on its way. */
+const AROUND_FREE_FRACTION = 1 / 4;
+const AROUND_BYTES_MAX = 8 * 1024 * 1024;
 /** Fewer files are not searched for strays. */
 const SWEPT_FILES_MIN = 1024;
 
@@ -70,6 +80,10 @@ export class Tables {
   readonly #ahead = new Map<string, AbortController>();
   /** Those that somebody has given up waiting for. */
   readonly #givenUp = new Set<string>();
+  /** The numbers of those whose request goes on whoever gives up. */
+  readonly #insisted = new Set<number>();
+  /** What the blocks will weigh that are being read around others. */
+  #aroundBytes = 0;
   #sweptAt = SWEPT_FILES_MIN;
 
   /** Creates an empty set. */
@@ -200,11 +214,11 @@ export class Tables {
         : OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), until));
     const load = (wanted: AbortSignal | undefined): Promise<OpenFile> =>
       closing === undefined ? read(wanted) : withEither(closing, wanted, read);
-    const leaving = this.#givenUp.has(file.id) ? undefined : signal;
     this.#opening.add(file.id);
     this.#openingBytes += tailWeightOf(file.tailBytes);
     try {
-      const opened = await abortable(this.#open.load(number, load, leaving), signal);
+      if (this.#givenUp.has(file.id)) this.#insist(number, load);
+      const opened = await this.#open.load(number, load, signal);
       this.#givenUp.delete(file.id);
       return opened.sst();
     } catch (error) {
@@ -221,6 +235,14 @@ export class Tables {
       this.#opening.delete(file.id);
       this.#openingBytes -= tailWeightOf(file.tailBytes);
     }
+  }
+
+  /** Waits for a file in place of those who may give up; they are told what is wrong with it. */
+  #insist(number: number, load: (wanted?: AbortSignal) => Promise<OpenFile>): void {
+    if (this.#insisted.has(number)) return;
+    this.#insisted.add(number);
+    const end = (): void => void this.#insisted.delete(number);
+    this.#open.load(number, load).then(end, end);
   }
 
   #isReadAtOnce({ bytes, blocks, content }: FileEntry): boolean {
@@ -394,16 +416,30 @@ export class Tables {
       cache: { cache: this.#blocks, firstKey: number },
       name: objectKey(file.id),
       readAheadBytesMax: READ_AHEAD_BYTES_MAX,
+      readAround: this.#context.files.isLocal ? undefined : this.#claimAround,
       ...(file.uniform ? { timestamp: file.run } : {}),
     };
   }
+
+  readonly #claimAround: ClaimRoom = (weight) => {
+    const { files, cacheBytes } = this.#context;
+    const claimed = this.#aroundBytes + weight;
+    const free = this.blockRoom - this.index.stats.bytes - claimed;
+    // A disk fetches whole pages by itself.
+    if (claimed > AROUND_BYTES_MAX || free < AROUND_FREE_FRACTION * cacheBytes || files.diskRoom > 0)
+      return undefined;
+    this.#aroundBytes = claimed;
+    return () => {
+      this.#aroundBytes -= weight;
+    };
+  };
 
   #sourceOf({ id, bytes, content }: FileEntry): SstSource {
     const { files } = this.#context;
     const file: StoredFile = { id, bytes, content };
     return {
       read: (offset, length, signal) => files.read(file, offset, length, signal),
-      readNear: (offset, length) => files.readNear(file, offset, length),
+      readNear: (offset, length, signal) => files.readNear(file, offset, length, signal),
       mayReadEarly: () => files.mayReadEarly,
       distrust: () => files.distrust(file),
     };

@@ -18,7 +18,9 @@ import { BLOCKS_MAX } from '../limits.ts';
 import type { Row } from '../row.ts';
 import type { BlockCache, CachePlace } from './block-cache.ts';
 import { checkPlace } from './check-place.ts';
+import { HeldStretches } from './held-stretches.ts';
 import { JoinedReads, type Stretch } from './joined-reads.ts';
+import { type ClaimRoom, neighboursOf } from './neighbours.ts';
 import type { SstSource } from './source.ts';
 import { readExactly, type Tail } from './tail.ts';
 
@@ -27,9 +29,6 @@ export type FileBytes = { readonly source: SstSource } | { readonly whole: Uint8
 
 /** Hears after each block how many bytes are done. A promise that it returns is waited for: so it can let the event loop turn. */
 export type OnProgress = (bytes: number) => unknown;
-
-/** How many of the stretches that cursors hold are shared with others. */
-const SHARED_STRETCHES_MAX = 4;
 
 /** Loads and decodes the blocks of one file. */
 export class BlockReader {
@@ -41,9 +40,12 @@ export class BlockReader {
   readonly #firstCacheKey: number;
   /** Stretches that are being read, by the block that they are read for: scans that come to it together read it once. */
   readonly #stretches = new Map<number, Flight<Stretch>>();
-  /** Some of those that cursors hold, and how many do: who comes to a block of one before its cursor did finds it there. */
-  readonly #held = new Map<Stretch, number>();
-  #joined: JoinedReads | undefined;
+  #joinedReads: JoinedReads | undefined;
+  #readAround: ClaimRoom | undefined;
+  /** Of the block that was decoded last: keys that share much weigh many times what they take in the file. */
+  #weightPerRawByte = 1;
+  /** What cursors have read ahead, for each other. */
+  readonly held: HeldStretches = new HeldStretches();
   /** How much cursors may read at once as they move on. */
   readonly readAheadBytesMax: number;
 
@@ -54,7 +56,9 @@ export class BlockReader {
     cache: CachePlace | undefined,
     name: string,
     readAheadBytesMax: number,
+    readAround: ClaimRoom | undefined,
   ) {
+    this.#readAround = readAround;
     this.readAheadBytesMax = readAheadBytesMax;
     this.#tail = tail;
     this.#name = name;
@@ -84,8 +88,8 @@ export class BlockReader {
     return this.#whole !== undefined || this.isCached(ordinal);
   }
 
-  /** Returns a block, loading it through the cache if there is one. */
-  async load(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
+  /** Returns a block, loading it through the cache if there is one. One that `isSought` may bring its neighbours. */
+  async load(ordinal: number, signal: AbortSignal | undefined, isSought = false): Promise<Block> {
     if (this.#whole !== undefined) return this.keep(ordinal, this.#whole, 0);
     const key = this.#firstCacheKey + ordinal;
     const cache = this.#cache;
@@ -93,11 +97,12 @@ export class BlockReader {
     if (cached !== undefined) return cached;
     throwIfAborted(signal);
     if (cache === undefined) return this.#fetch(ordinal, signal);
+    const fetch = (wanted?: AbortSignal): Promise<Block> => {
+      if (isSought) this.#loadNeighbours(cache, ordinal, wanted);
+      return this.#fetchJoined(ordinal, wanted);
+    };
     // A cache need not heed the signal.
-    return abortable(
-      cache.load(key, (wanted) => this.#fetchJoined(ordinal, wanted), signal),
-      signal,
-    );
+    return abortable(cache.load(key, fetch, signal), signal);
   }
 
   /**
@@ -113,7 +118,7 @@ export class BlockReader {
     const weight = integerAt(rawBytes, ordinal - firstBlock);
     if (this.#cache.admits?.(this.#firstCacheKey + ordinal, weight) !== false) return undefined;
     const offset = index.offsetAt(ordinal);
-    const reading = this.#source.readNear(offset, index.endAt(ordinal) - offset);
+    const reading = this.#source.readNear(offset, index.endAt(ordinal) - offset, signal);
     return reading && abortable(reading, signal);
   }
 
@@ -152,13 +157,6 @@ export class BlockReader {
     this.#source?.done?.(bytes);
   }
 
-  /** Returns a stretch that somebody holds and that has a block. */
-  sharedStretch(ordinal: number): Stretch | undefined {
-    for (const stretch of this.#held.keys())
-      if (stretch.first <= ordinal && ordinal < stretch.end) return stretch;
-    return undefined;
-  }
-
   /** Reads the blocks `[first, end)` as {@link read} does, for the sake of `wanted` among them, or joins a read for the same one. */
   async readStretch(
     wanted: number,
@@ -176,22 +174,6 @@ export class BlockReader {
     );
     this.#stretches.set(wanted, flight);
     return flight.join(signal);
-  }
-
-  /** Shares a stretch with others, until its holders {@link release} it or newer ones are held. */
-  hold(stretch: Stretch): void {
-    this.#held.set(stretch, (this.#held.get(stretch) ?? 0) + 1);
-    if (this.#held.size <= SHARED_STRETCHES_MAX) return;
-    const [oldest] = this.#held.keys();
-    this.#held.delete(oldest as Stretch);
-  }
-
-  /** A holder is done with a stretch. */
-  release(stretch: Stretch): void {
-    const holders = this.#held.get(stretch);
-    if (holders === undefined) return;
-    if (holders > 1) this.#held.set(stretch, holders - 1);
-    else this.#held.delete(stretch);
   }
 
   /** Loads the blocks `[first, end)` into the cache, a stretch at a time, also across some that are there, while `claim` grants what they weigh. */
@@ -270,7 +252,7 @@ export class BlockReader {
 
   /** Whoever tries again reads again. */
   #distrust(): void {
-    this.#held.clear();
+    this.held.clear();
     this.#source?.distrust?.();
   }
 
@@ -300,6 +282,7 @@ export class BlockReader {
       isShared && raw.buffer.byteLength > 2 * raw.length ? { ...section, bytes: copyBytes(raw) } : section;
     const block = decodeBlock(owned, timestamp, memory);
     checkPlace(block, index, ordinal, section);
+    this.#weightPerRawByte = block.weight / rawBytes;
     return block;
   }
 
@@ -308,9 +291,36 @@ export class BlockReader {
     return this.decode(ordinal, bytes, this.#tail.index.offsetAt(ordinal));
   }
 
+  get #joined(): JoinedReads {
+    this.#joinedReads ??= new JoinedReads(this.#tail.index, this.readAheadBytesMax, this.read.bind(this));
+    return this.#joinedReads;
+  }
+
+  /** Asks for the neighbours of a block, if they are worth it, at the same moment: so they come with it. Others may join their loads. */
+  #loadNeighbours(cache: BlockCache, ordinal: number, signal: AbortSignal | undefined): void {
+    if (this.#readAround === undefined) return;
+    const joined = this.#joined;
+    const around = neighboursOf(this.#tail.index, ordinal, joined.bytesMax, (other) => this.isCached(other));
+    const release = around && this.#readAround(Math.ceil(around.rawBytes * this.#weightPerRawByte));
+    if (around === undefined || release === undefined) return;
+    const loads: Promise<unknown>[] = [];
+    for (let other = around.first; other < around.end; other += 1) {
+      // Also for those that are there, or on their way: a gap would make two reads.
+      loads.push(joined.stretchWith(other, signal));
+      if (other === ordinal || this.isCached(other)) continue;
+      loads.push(
+        cache.load(this.#firstCacheKey + other, (wanted) => this.#fetchJoined(other, wanted), signal),
+      );
+    }
+    // Whoever wants one of them is told what is wrong with it. So much may take longer than anybody waits, or be damaged: it is not tried again.
+    Promise.all(loads).then(release, () => {
+      this.#readAround = undefined;
+      release();
+    });
+  }
+
   async #fetchJoined(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
     const { index } = this.#tail;
-    this.#joined ??= new JoinedReads(index, this.readAheadBytesMax, this.read.bind(this));
     const { first, end, bytes } = await this.#joined.stretchWith(ordinal, signal);
     const offset = index.offsetAt(ordinal);
     if (end === first + 1) return this.decode(ordinal, bytes, offset);

@@ -73,7 +73,7 @@ export class EarlyStretches {
   /** Takes out the one that has a block, and drops those before it; all, if none has. */
   take(ordinal: number): EarlyStretch | undefined {
     for (let early = this.#asked.shift(); early !== undefined; early = this.#asked.shift()) {
-      if (early.stretch !== undefined) this.#blocks.release(early.stretch);
+      if (early.stretch !== undefined) this.#blocks.held.release(early.stretch);
       if (has(early, ordinal)) return early;
     }
     return undefined;
@@ -88,7 +88,7 @@ export class EarlyStretches {
     const stretch = await early.reading;
     if (!this.#asked.includes(early)) return;
     early.stretch = stretch;
-    this.#blocks.hold(stretch);
+    this.#blocks.held.hold(stretch);
   }
 }
 

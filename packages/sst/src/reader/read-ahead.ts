@@ -149,13 +149,13 @@ export class ReadAhead {
       if (stretch !== undefined) return this.#share(stretch, windowBytes, ordinal);
       this.#early?.clear();
     }
-    const shared = this.#blocks.sharedStretch(ordinal);
+    const shared = this.#blocks.held.with(ordinal);
     if (shared !== undefined) return this.#share(shared, shared.bytes.length, ordinal);
     const bytes = Math.max(windowBytes, this.#windowFor(this.expectedBlocks));
     const [first, end] = this.#stretchFrom(ordinal, direction, bytes, isWanted);
     const loading =
       end === first + 1
-        ? this.#loadBlock(ordinal, needsNext, windowBytes, signal)
+        ? this.#loadBlock(ordinal, from === undefined, needsNext, windowBytes, signal)
         : this.#blocks
             .readStretch(ordinal, first, end, signal)
             .then((stretch) => this.#share(stretch, windowBytes, ordinal));
@@ -247,12 +247,13 @@ export class ReadAhead {
   /** Loads one block through the cache. */
   async #loadBlock(
     ordinal: number,
+    isSought: boolean,
     needsNext: boolean,
     windowBytes: number,
     signal: AbortSignal | undefined,
   ): Promise<Block> {
     const [block, last] = await Promise.all([
-      this.#blocks.load(ordinal, signal),
+      this.#blocks.load(ordinal, signal, isSought),
       // This one may have the version: whoever does come to the next asks again, and is told what is wrong with it.
       needsNext ? this.#blocks.load(ordinal + 1, signal).catch(() => undefined) : undefined,
     ]);
@@ -305,7 +306,7 @@ export class ReadAhead {
         this.#beyond < this.#index.blocks
       ) {
         const next = this.#beyond;
-        if (!isWanted(next) || blocks.isResident(next) || blocks.sharedStretch(next) !== undefined) {
+        if (!isWanted(next) || blocks.isResident(next) || blocks.held.with(next) !== undefined) {
           if (passable-- === 0) return;
           this.#beyond += direction;
           continue;
@@ -324,7 +325,7 @@ export class ReadAhead {
   /** Holds a stretch that others may have as well, and returns a block of it. */
   #share(stretch: Stretch, windowBytes: number, ordinal: number): Block {
     this.#hold(stretch.first, stretch.end, stretch.bytes);
-    this.#blocks.hold(stretch);
+    this.#blocks.held.hold(stretch);
     this.#shared = stretch;
     this.#windowBytes = Math.max(windowBytes, this.#bytesWithin(ordinal, ordinal + 1));
     return this.block(ordinal) as Block;
@@ -367,7 +368,7 @@ export class ReadAhead {
   }
 
   #hold(first: number, end: number, bytes: Uint8Array): void {
-    if (this.#shared !== undefined) this.#blocks.release(this.#shared);
+    if (this.#shared !== undefined) this.#blocks.held.release(this.#shared);
     this.#shared = undefined;
     this.#last = undefined;
     this.firstBlocks = 0;

@@ -5,7 +5,11 @@ export interface SstSource {
   /** Returns exactly `length` bytes from `offset`; the reader keeps views of them. Rejects where there are fewer. */
   read(offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array>;
   /** As {@link read} where that costs so little that it may as well be done again, as from a local disk; else `undefined`, at once if it can tell. */
-  readNear?(offset: number, length: number): Promise<Uint8Array | undefined> | undefined;
+  readNear?(
+    offset: number,
+    length: number,
+    signal?: AbortSignal,
+  ): Promise<Uint8Array | undefined> | undefined;
   /** Tells whether a read may be begun now that is not needed yet; by default it may. */
   mayReadEarly?(): boolean;
   /** Told that bytes which it returned are damaged: a source that keeps copies forgets them, and reads again. */

@@ -1,6 +1,8 @@
 /** Cursors that read ahead on one file: what one of them holds, another need not read. */
 
-import { encodeUtf8 } from '@clortho/base';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { encodeUtf8, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import {
   BLOCKED,
@@ -72,6 +74,17 @@ async function begin(sst: Sst): Promise<SstCursor> {
 }
 
 describe('a stretch that a cursor holds', () => {
+  it('goes with a cursor that is dropped without a word', async () => {
+    const { sst, reads } = await newScene();
+    await moveOn(await begin(sst), 300);
+    await systemClock.sleep(0);
+    setFlagsFromString('--expose-gc');
+    (runInNewContext('gc') as () => void)();
+    const before = reads();
+    await moveOn(await begin(sst), 400);
+    expect(reads()).toBeGreaterThan(before);
+  });
+
   it('is there for another that comes to its blocks first, and for nobody when its holder is done', async () => {
     const { sst, reads } = await newScene();
     const [slow, fast] = [await begin(sst), await begin(sst)];
