@@ -1,5 +1,5 @@
 /** A cold cache that is read all over fills in fewer requests than it has blocks, and at nobody's cost. */
-import { abortable } from '@clortho/base';
+import { abortable, systemClock } from '@clortho/base';
 import { expect, it, onTestFinished } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
 import { codeOf } from './support/answers.ts';
@@ -68,12 +68,17 @@ it('no block is read around others into the last quarter of the cache', async ()
 });
 
 it('no more than 8 MiB are on their way at once', async () => {
-  const { store, read, blocks } = await newScene();
+  const { store, gets, read, blocks } = await newScene();
   const every = (first: number): number[] => Array.from({ length: 160 }, (_, step) => first + 100 * step);
   await store.getMany(every(0).map(keyOf));
   const before = await blocks();
-  await store.getMany(every(50).map(keyOf));
-  await read();
+  const gate = newGate();
+  gets.gate = gate.wait();
+  const reads = Promise.all(every(50).map((row) => read(row)));
+  // Until no more are made.
+  for (let made = -1; made < gets.signals.length; await systemClock.sleep(50)) made = gets.signals.length;
+  gate.open();
+  await reads;
   const around = (await blocks()).bytes - before.bytes - 160 * (before.bytes / before.entries);
   expect(around).toBeGreaterThan(4 * MIB);
   expect(around).toBeLessThan(8.5 * MIB);
