@@ -60,3 +60,11 @@ test('whoever has given up before does not end it for those who join next', asyn
 test('work that nobody may leave has no signal', () => {
   expect(newFlight(false).signal).toBeUndefined();
 });
+
+test('who joins after the end is told of it, as those before were', async () => {
+  const { flight, end } = newFlight(true);
+  const { signal } = new AbortController();
+  const first = flight.join(signal);
+  end();
+  expect([await first, await flight.join(signal)]).toEqual(['done', 'done']);
+});

@@ -361,6 +361,29 @@ it('a disk whose reads take long is gone round, unless `slowMs` allows for it', 
   expect((await patient.stats()).diskCache?.state).toBe('on');
 });
 
+it('reads that are given up while they wait for the disk never reach it', async () => {
+  const scene = await newScene('compacted');
+  const gate = newGate();
+  let reads: number | undefined;
+  const files = hookedFiles((call) => {
+    if (call !== 'read' || reads === undefined) return undefined;
+    reads += 1;
+    return gate.wait();
+  });
+  await using store = await scene.open({ cacheBytes: 0, diskCache: { directory: scene.directory, files } });
+  await store.warm();
+  reads = 0;
+  const stop = new AbortController();
+  const keys = Array.from({ length: 50 }, (_, step) => keyOf(50 * step));
+  const codes = Promise.all(keys.map((key) => codeOf(() => store.get(key, { signal: stop.signal }))));
+  await expect.poll(() => reads).toBeGreaterThan(0);
+  stop.abort();
+  expect(new Set(await codes)).toEqual(new Set(['CLORTHO_ABORTED']));
+  gate.open();
+  await expectRow(store, 7);
+  expect(reads).toBeLessThan(20);
+});
+
 describe('a disk whose writes take long', () => {
   async function slowScene(options: OpenOptions) {
     const scene = await newScene('compacted');

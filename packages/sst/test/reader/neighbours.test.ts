@@ -51,6 +51,38 @@ it('without room a miss brings its block', async () => {
   expect(blocks.size).toBe(3);
 });
 
+it('a block that is too large to come with its neighbours comes alone', async () => {
+  const { read, reads } = await newScene([1024, 1024, 1024, 1024, 1024, 15_000]);
+  await read(0, 1, 5);
+  expect(reads).toHaveLength(3);
+});
+
+it('room is claimed for what blocks weigh, which is much more than they take if keys share much', async () => {
+  const longKey = (row: number): Uint8Array => encodeUtf8(`${row}`.padStart(500, '0'));
+  const rows = Array.from(
+    { length: 2000 },
+    (_, row): Row => ({ key: longKey(row), timestamp: 1, kind: PUT, value: Uint8Array.of(row) }),
+  );
+  const { bytes } = encodeSst(rows, { blockBytes: 32_768, codec: 'none' });
+  const cache = mapCache();
+  const claims: number[] = [];
+  const sst = await Sst.open(sourceOf(bytes), {
+    size: bytes.length,
+    cache: { cache, file: 0 },
+    readAheadBytesMax: READ_BYTES_MAX,
+    readAround(weight) {
+      claims.push(weight);
+      return () => undefined;
+    },
+  });
+  const weight = (): number => [...cache.blocks.values()].reduce((sum, block) => sum + block.weight, 0);
+  for (const row of [10, 100]) await sst.get(longKey(row));
+  const before = weight();
+  await sst.get(longKey(200));
+  await new Promise(setImmediate);
+  expect((weight() - before) / (claims[0] as number)).toBeCloseTo(1, 0);
+});
+
 it('a cursor that moves on reads ahead as ever, and not around', async () => {
   const { sst, read, blocks } = await newScene();
   await read(5, 6);
