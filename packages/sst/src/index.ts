@@ -44,7 +44,6 @@ export type { OnProgress } from './reader/block-reader.ts';
 export type { NeededTimes, SstCursorOptions } from './reader/cursor-options.ts';
 export { fileSource } from './reader/file-source.ts';
 export { FoundRow } from './reader/found-row.ts';
-export type { ClaimRoom } from './reader/neighbours.ts';
 export {
   NO_FRAGMENT,
   NO_RANGE_DELETE,

@@ -10,14 +10,7 @@
 import { type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
 import { type BlockCache, blockCache } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
-import {
-  type Block,
-  type ClaimRoom,
-  type CollectorDefinition,
-  Sst,
-  type SstOpenOptions,
-  type SstSource,
-} from '@clortho/sst';
+import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { copyInTurns, Pace } from '../pace.ts';
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, tailWeightOf } from './open-file.ts';
@@ -40,9 +33,6 @@ const AT_ONCE_BLOCKS_MAX = 16;
 const AT_ONCE_FILES_MAX = 16;
 /** They stay with their tails, while open files take no more than this part of their budget. */
 const AT_ONCE_FRACTION = 1 / 2;
-/** Blocks are read around others while this part of the budget stays free, and no more than so much of them is on its way. */
-const AROUND_FREE_FRACTION = 1 / 4;
-const AROUND_BYTES_MAX = 8 * 1024 * 1024;
 /** Fewer files are not searched for strays. */
 const SWEPT_FILES_MIN = 1024;
 
@@ -82,8 +72,6 @@ export class Tables {
   readonly #givenUp = new Set<string>();
   /** The numbers of those whose request goes on whoever gives up. */
   readonly #insisted = new Set<number>();
-  /** What the blocks will weigh that are being read around others. */
-  #aroundBytes = 0;
   #sweptAt = SWEPT_FILES_MIN;
 
   /** Creates an empty set. */
@@ -416,23 +404,9 @@ export class Tables {
       cache: { cache: this.#blocks, firstKey: number },
       name: objectKey(file.id),
       readAheadBytesMax: READ_AHEAD_BYTES_MAX,
-      readAround: this.#context.files.isLocal ? undefined : this.#claimAround,
       ...(file.uniform ? { timestamp: file.run } : {}),
     };
   }
-
-  readonly #claimAround: ClaimRoom = (weight) => {
-    const { files, cacheBytes } = this.#context;
-    const claimed = this.#aroundBytes + weight;
-    const free = this.blockRoom - this.index.stats.bytes - claimed;
-    // A disk fetches whole pages by itself.
-    if (claimed > AROUND_BYTES_MAX || free < AROUND_FREE_FRACTION * cacheBytes || files.diskRoom > 0)
-      return undefined;
-    this.#aroundBytes = claimed;
-    return () => {
-      this.#aroundBytes -= weight;
-    };
-  };
 
   #sourceOf({ id, bytes, content }: FileEntry): SstSource {
     const { files } = this.#context;

@@ -20,7 +20,6 @@ import type { BlockCache, CachePlace } from './block-cache.ts';
 import { checkPlace } from './check-place.ts';
 import { HeldStretches } from './held-stretches.ts';
 import { JoinedReads, type Stretch } from './joined-reads.ts';
-import { type ClaimRoom, neighboursOf } from './neighbours.ts';
 import type { SstSource } from './source.ts';
 import { readExactly, type Tail } from './tail.ts';
 
@@ -40,10 +39,7 @@ export class BlockReader {
   readonly #firstCacheKey: number;
   /** Stretches that are being read, by the block that they are read for: scans that come to it together read it once. */
   readonly #stretches = new Map<number, Flight<Stretch>>();
-  #joinedReads: JoinedReads | undefined;
-  #readAround: ClaimRoom | undefined;
-  /** Of the block that was decoded last: keys that share much weigh many times what they take in the file. */
-  #weightPerRawByte = 1;
+  #joined: JoinedReads | undefined;
   /** What cursors have read ahead, for each other. */
   readonly held: HeldStretches = new HeldStretches();
   /** How much cursors may read at once as they move on. */
@@ -56,9 +52,7 @@ export class BlockReader {
     cache: CachePlace | undefined,
     name: string,
     readAheadBytesMax: number,
-    readAround: ClaimRoom | undefined,
   ) {
-    this.#readAround = readAround;
     this.readAheadBytesMax = readAheadBytesMax;
     this.#tail = tail;
     this.#name = name;
@@ -88,8 +82,8 @@ export class BlockReader {
     return this.#whole !== undefined || this.isCached(ordinal);
   }
 
-  /** Returns a block, loading it through the cache if there is one. One that `isSought` may bring its neighbours. */
-  async load(ordinal: number, signal: AbortSignal | undefined, isSought = false): Promise<Block> {
+  /** Returns a block, loading it through the cache if there is one. */
+  async load(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
     if (this.#whole !== undefined) return this.keep(ordinal, this.#whole, 0);
     const key = this.#firstCacheKey + ordinal;
     const cache = this.#cache;
@@ -97,12 +91,11 @@ export class BlockReader {
     if (cached !== undefined) return cached;
     throwIfAborted(signal);
     if (cache === undefined) return this.#fetch(ordinal, signal);
-    const fetch = (wanted?: AbortSignal): Promise<Block> => {
-      if (isSought) this.#loadNeighbours(cache, ordinal, wanted);
-      return this.#fetchJoined(ordinal, wanted);
-    };
     // A cache need not heed the signal.
-    return abortable(cache.load(key, fetch, signal), signal);
+    return abortable(
+      cache.load(key, (wanted) => this.#fetchJoined(ordinal, wanted), signal),
+      signal,
+    );
   }
 
   /**
@@ -282,7 +275,6 @@ export class BlockReader {
       isShared && raw.buffer.byteLength > 2 * raw.length ? { ...section, bytes: copyBytes(raw) } : section;
     const block = decodeBlock(owned, timestamp, memory);
     checkPlace(block, index, ordinal, section);
-    this.#weightPerRawByte = block.weight / rawBytes;
     return block;
   }
 
@@ -291,36 +283,9 @@ export class BlockReader {
     return this.decode(ordinal, bytes, this.#tail.index.offsetAt(ordinal));
   }
 
-  get #joined(): JoinedReads {
-    this.#joinedReads ??= new JoinedReads(this.#tail.index, this.readAheadBytesMax, this.read.bind(this));
-    return this.#joinedReads;
-  }
-
-  /** Asks for the neighbours of a block, if they are worth it, at the same moment: so they come with it. Others may join their loads. */
-  #loadNeighbours(cache: BlockCache, ordinal: number, signal: AbortSignal | undefined): void {
-    if (this.#readAround === undefined) return;
-    const joined = this.#joined;
-    const around = neighboursOf(this.#tail.index, ordinal, joined.bytesMax, (other) => this.isCached(other));
-    const release = around && this.#readAround(Math.ceil(around.rawBytes * this.#weightPerRawByte));
-    if (around === undefined || release === undefined) return;
-    const loads: Promise<unknown>[] = [];
-    for (let other = around.first; other < around.end; other += 1) {
-      // Also for those that are there, or on their way: a gap would make two reads.
-      loads.push(joined.stretchWith(other, signal));
-      if (other === ordinal || this.isCached(other)) continue;
-      loads.push(
-        cache.load(this.#firstCacheKey + other, (wanted) => this.#fetchJoined(other, wanted), signal),
-      );
-    }
-    // Whoever wants one of them is told what is wrong with it. So much may take longer than anybody waits, or be damaged: it is not tried again.
-    Promise.all(loads).then(release, () => {
-      this.#readAround = undefined;
-      release();
-    });
-  }
-
   async #fetchJoined(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
     const { index } = this.#tail;
+    this.#joined ??= new JoinedReads(index, this.readAheadBytesMax, this.read.bind(this));
     const { first, end, bytes } = await this.#joined.stretchWith(ordinal, signal);
     const offset = index.offsetAt(ordinal);
     if (end === first + 1) return this.decode(ordinal, bytes, offset);

@@ -41,9 +41,8 @@ const JOINED_BYTES_MAX = 256 * 1024;
 
 /** See the module. */
 export class JoinedReads {
-  /** The most that one read has, unless it is of one block. */
-  readonly bytesMax: number;
   readonly #index: BlockIndex;
+  readonly #bytesMax: number;
   readonly #read: Read;
   /** Those of this moment, and when their reads have begun. */
   #moment: { readonly askers: Asker[]; readonly begun: Promise<void> } | undefined;
@@ -51,7 +50,7 @@ export class JoinedReads {
   /** Joins calls of `read`, as far as they stay within `bytesMax`. */
   constructor(index: BlockIndex, bytesMax: number, read: Read) {
     this.#index = index;
-    this.bytesMax = Math.min(bytesMax, JOINED_BYTES_MAX);
+    this.#bytesMax = Math.min(bytesMax, JOINED_BYTES_MAX);
     this.#read = read;
   }
 
@@ -85,7 +84,7 @@ export class JoinedReads {
       .sort((left, right) => left.ordinal - right.ordinal);
     for (let at = 0; at < askers.length; ) {
       const { ordinal: first, signal } = askers[at] as Asker;
-      const stop = this.#index.offsetAt(first) + this.bytesMax;
+      const stop = this.#index.offsetAt(first) + this.#bytesMax;
       const from = at;
       let end = first + 1;
       for (; at < askers.length; at += 1) {

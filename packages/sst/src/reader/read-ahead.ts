@@ -155,7 +155,7 @@ export class ReadAhead {
     const [first, end] = this.#stretchFrom(ordinal, direction, bytes, isWanted);
     const loading =
       end === first + 1
-        ? this.#loadBlock(ordinal, from === undefined, needsNext, windowBytes, signal)
+        ? this.#loadBlock(ordinal, needsNext, windowBytes, signal)
         : this.#blocks
             .readStretch(ordinal, first, end, signal)
             .then((stretch) => this.#share(stretch, windowBytes, ordinal));
@@ -247,13 +247,12 @@ export class ReadAhead {
   /** Loads one block through the cache. */
   async #loadBlock(
     ordinal: number,
-    isSought: boolean,
     needsNext: boolean,
     windowBytes: number,
     signal: AbortSignal | undefined,
   ): Promise<Block> {
     const [block, last] = await Promise.all([
-      this.#blocks.load(ordinal, signal, isSought),
+      this.#blocks.load(ordinal, signal),
       // This one may have the version: whoever does come to the next asks again, and is told what is wrong with it.
       needsNext ? this.#blocks.load(ordinal + 1, signal).catch(() => undefined) : undefined,
     ]);

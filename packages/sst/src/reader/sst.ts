@@ -22,7 +22,6 @@ import { BlockReader, type FileBytes, type OnProgress } from './block-reader.ts'
 import type { SstCursorOptions } from './cursor-options.ts';
 import { fileSource } from './file-source.ts';
 import type { FoundRow } from './found-row.ts';
-import type { ClaimRoom } from './neighbours.ts';
 import { RangeDeleteIndex } from './range-delete-index.ts';
 import type { SstScanOptions } from './scan-options.ts';
 import { scanRows } from './scan-rows.ts';
@@ -61,11 +60,6 @@ export interface SstOpenOptions {
    * for at the same moment are one read as well, of 256 KiB at most. Default 0: one block per read.
    */
   readonly readAheadBytesMax?: number | undefined;
-  /**
-   * For a source whose reads take long, however small: a seek that misses where two blocks nearby are cached brings the rest of them, in one
-   * such read, if this grants room in the cache; no more once one has failed, or was given up. Default: never.
-   */
-  readonly readAround?: ClaimRoom | undefined;
 }
 
 /** How to read one key. */
@@ -126,7 +120,7 @@ export class Sst {
     const tail = decodeTail(tailBytes, size, timestamp, name, maxBlockBytes, ignoreFilter);
     const { collectors: collected } = tail.properties;
     this.#tail = tail;
-    this.#blocks = new BlockReader(tail, bytes, cache, name, readAheadBytesMax, options.readAround);
+    this.#blocks = new BlockReader(tail, bytes, cache, name, readAheadBytesMax);
     this.#statistics = new FileStatistics(collectors, collected, tail.index);
     this.summary = summaryOf(tail.properties, tailBytesOf(tail.footer), size);
     this.tailWeight = weightOf(tail);
