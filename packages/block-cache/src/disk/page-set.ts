@@ -9,8 +9,7 @@
  * A page that is read once never comes back, and writing it to disk costs the disk a page and the cache another one.
  * So a full set takes a page in only when it was missed before, within as many misses as the set has ways: a scan
  * passes by, and writes nothing. The page where one long read of a scan ends and the next one begins was missed once: a read that
- * goes on from the last one of the page, forwards or backwards, does not count. A scan of small reads would ask the source for each, so the
- * third brings the page in, in place of the last one that came in this way.
+ * goes on from the last one of the page, forwards or backwards, does not count, the first time.
  *
  * Warming takes free ways, and those of pages that this process has never asked for: an earlier one may have left them of objects that are gone.
  *
@@ -25,6 +24,7 @@
 import type { Missed, PageRange } from './page-key.ts';
 
 const USES_MAX = 3;
+const NO_RANGE: PageRange = [0, 0];
 
 /** A set in memory. Its fields are changed by this module only. */
 export interface PageSet {
@@ -44,13 +44,9 @@ export interface PageSet {
   changes: number;
   /** A ring of tags that were missed and are not here. */
   readonly ghosts: Uint32Array;
-  /** By ghost: where in the page the read began and ended that missed it last; both 0 if it was pushed out. */
+  /** By ghost: where in the page the read began and ended that missed it; both 0 if it was pushed out. */
   readonly missedFrom: Uint32Array;
   readonly missedTo: Uint32Array;
-  /** By ghost: 1 if that read went on from another. */
-  readonly wentOn: Uint8Array;
-  /** The tag of the last page that came in for a scan; 0 if none has. */
-  scanned: number;
   hand: number;
   ghostHand: number;
 }
@@ -74,8 +70,6 @@ export function pageSet(ways: number): PageSet {
     ghosts: new Uint32Array(ways),
     missedFrom: new Uint32Array(ways),
     missedTo: new Uint32Array(ways),
-    wentOn: new Uint8Array(ways),
-    scanned: 0,
     hand: 0,
     ghostHand: 0,
   };
@@ -149,27 +143,24 @@ export function takeWay(set: PageSet, tag: number, missed?: Missed, mayGrow = tr
   }
   const ghost = set.ghosts.indexOf(tag);
   if (ghost >= 0) set.ghosts[ghost] = 0;
-  const isScanned = missed !== undefined && goesOn(set, ghost, missed);
-  const left = isScanned && set.scanned !== 0 ? set.tags.indexOf(set.scanned) : -1;
-  const victim = left >= 0 ? left : findVictim(set);
+  const victim = findVictim(set);
   if (victim === undefined) return undefined;
-  if (set.tags[victim] === set.scanned) set.scanned = 0;
-  if (isScanned) set.scanned = tag;
-  haunt(set, set.tags[victim] as number, [0, 0]);
+  haunt(set, set.tags[victim] as number, NO_RANGE);
   return take(set, victim);
 }
 
 /** Tells whether a page of which a range is missed is not taken in where no way is free. */
-export function isStranger(set: PageSet, tag: number, missed: PageRange): boolean {
+export function isStranger(set: PageSet, tag: number, [start, end]: PageRange): boolean {
   const ghost = set.ghosts.indexOf(tag);
-  return ghost < 0 || (goesOn(set, ghost, missed) && set.wentOn[ghost] === 0);
+  return ghost < 0 || (start > 0 && start === set.missedTo[ghost]) || end === set.missedFrom[ghost];
 }
 
 /** Remembers the miss of a stranger. */
 export function turnAway(set: PageSet, tag: number, missed: PageRange): void {
   const ghost = set.ghosts.indexOf(tag);
   if (ghost < 0) haunt(set, tag, missed);
-  else noteMiss(set, ghost, missed, 1);
+  // Once: who comes by many small reads would ask the source for each.
+  else noteMiss(set, ghost, NO_RANGE);
 }
 
 /** Ends what {@link takeWay} or {@link takeBackWay} began: the way holds the tag, or is free if `tag` is 0. */
@@ -218,18 +209,13 @@ function findVictim(set: PageSet): number | undefined {
   return undefined;
 }
 
-function goesOn({ missedFrom, missedTo }: PageSet, ghost: number, [start, end]: PageRange): boolean {
-  return (start > 0 && start === missedTo[ghost]) || end === missedFrom[ghost];
-}
-
 function haunt(set: PageSet, tag: number, missed: PageRange): void {
   set.ghosts[set.ghostHand] = tag;
-  noteMiss(set, set.ghostHand, missed, 0);
+  noteMiss(set, set.ghostHand, missed);
   set.ghostHand = (set.ghostHand + 1) % set.ghosts.length;
 }
 
-function noteMiss(set: PageSet, ghost: number, [start, end]: PageRange, wentOn: 0 | 1): void {
+function noteMiss(set: PageSet, ghost: number, [start, end]: PageRange): void {
   set.missedFrom[ghost] = start;
   set.missedTo[ghost] = end;
-  set.wentOn[ghost] = wentOn;
 }

@@ -203,8 +203,8 @@ describe('a scan through a full cache', () => {
   it.each([
     { pages: 0.75, direction: 'backwards', written: 0, left: 8 },
     { pages: 1.75, direction: 'backwards', written: 0, left: 8 },
-    { pages: 0.125, direction: 'forwards', written: 20, left: 7 },
-    { pages: 0.125, direction: 'backwards', written: 20, left: 7 },
+    { pages: 0.125, direction: 'forwards', written: 20, left: 0 },
+    { pages: 0.125, direction: 'backwards', written: 20, left: 0 },
   ])('$direction, by $pages pages, writes $written and leaves $left of 8', async (scan) => {
     const { cache } = await opened(8);
     const [kept, long] = [objectOf('kept', 8 * PAGE), objectOf('long', 20 * PAGE)];

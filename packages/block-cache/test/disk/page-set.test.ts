@@ -128,21 +128,6 @@ describe('a page that a scan comes to', () => {
     }
   });
 
-  it('in small reads makes way for the next such page, unless it has come back by itself since', () => {
-    const set = full();
-    const scan = (tag: number): number => {
-      takeWay(set, tag, [0, 10]);
-      takeWay(set, tag, [10, 20]);
-      const { way } = takeWay(set, tag, [20, 30]) as { way: number };
-      settleWay(set, way, tag);
-      return way;
-    };
-    expect(scan(8)).toBe(scan(9));
-    for (const tag of [10, 11, 12, 13, 9]) settleWay(set, takeWay(set, tag)?.way as number, tag);
-    scan(14);
-    expect([...set.tags]).toContain(9);
-  });
-
   it('and that was pushed out before is taken in at once', () => {
     const set = full();
     const { way } = takeWay(set, 5) as { way: number };

@@ -9,20 +9,22 @@ import type { Stretch } from './joined-reads.ts';
 /** How many are shared. */
 const STRETCHES_MAX = 4;
 
+/** What is referred to weakly lives until the event loop turns, which may be after the whole file: so that is this, and it is emptied. */
 interface Held {
-  readonly stretch: WeakRef<Stretch>;
+  stretch: Stretch | undefined;
   holders: number;
 }
 
 /** See the module. */
 export class HeldStretches {
+  readonly #byStretch = new WeakMap<Stretch, Held>();
   /** The oldest first. */
-  #held: Held[] = [];
+  #held: WeakRef<Held>[] = [];
 
   /** Returns one that has a block. */
   with(ordinal: number): Stretch | undefined {
     for (const held of this.#held) {
-      const stretch = held.stretch.deref();
+      const stretch = held.deref()?.stretch;
       if (stretch !== undefined && stretch.first <= ordinal && ordinal < stretch.end) return stretch;
     }
     return undefined;
@@ -30,26 +32,32 @@ export class HeldStretches {
 
   /** Shares a stretch, until its holders {@link release} it or newer ones are held. */
   hold(stretch: Stretch): void {
-    const held = this.#find(stretch);
-    if (held !== undefined) held.holders += 1;
-    else if (this.#held.push({ stretch: new WeakRef(stretch), holders: 1 }) > STRETCHES_MAX)
-      this.#held.shift();
+    const known = this.#byStretch.get(stretch);
+    if (known?.stretch !== undefined) {
+      known.holders += 1;
+      return;
+    }
+    const held = { stretch, holders: 1 };
+    this.#byStretch.set(stretch, held);
+    if (this.#held.push(new WeakRef(held)) > STRETCHES_MAX) empty(this.#held.shift()?.deref());
   }
 
   /** A holder is done with a stretch. */
   release(stretch: Stretch): void {
-    const held = this.#find(stretch);
-    if (held === undefined) return;
+    const held = this.#byStretch.get(stretch);
+    if (held?.stretch === undefined) return;
     held.holders -= 1;
-    if (held.holders === 0) this.#held.splice(this.#held.indexOf(held), 1);
+    if (held.holders > 0) return;
+    empty(held);
+    this.#held = this.#held.filter((other) => other.deref() !== held);
   }
 
   /** Shares none of them any more. */
   clear(): void {
-    this.#held = [];
+    for (const held of this.#held.splice(0)) empty(held.deref());
   }
+}
 
-  #find(stretch: Stretch): Held | undefined {
-    return this.#held.find((held) => held.stretch.deref() === stretch);
-  }
+function empty(held: Held | undefined): void {
+  if (held !== undefined) held.stretch = undefined;
 }

@@ -73,6 +73,26 @@ async function begin(sst: Sst): Promise<SstCursor> {
   return cursor;
 }
 
+it('stretches that were come through are let go of, although the event loop has not turned', async () => {
+  const value = new Uint8Array(10_000);
+  const rows = Array.from(
+    { length: 5000 },
+    (_, row): Row => ({ key: encodeUtf8(`${row}`.padStart(5, '0')), timestamp: 1, kind: PUT, value }),
+  );
+  const { bytes } = encodeSst(rows, { codec: 'none' });
+  const source = { read: async (offset: number, length: number) => bytes.slice(offset, offset + length) };
+  const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: 2 ** 20 });
+  setFlagsFromString('--expose-gc');
+  const heldBytes = (): number => {
+    // The second collection waits until what the first one found is freed.
+    for (let round = 0; round < 2; round += 1) (runInNewContext('gc') as () => void)();
+    return process.memoryUsage().arrayBuffers;
+  };
+  const before = heldBytes();
+  expect(await moveOn(await begin(sst), rows.length)).toBe('end');
+  expect(heldBytes() - before).toBeLessThan(bytes.length / 4);
+});
+
 describe('a stretch that a cursor holds', () => {
   it('goes with a cursor that is dropped without a word', async () => {
     const { sst, reads } = await newScene();
