@@ -22,5 +22,10 @@ function stateOfProcess(): Map<string, unknown> {
     if (value !== undefined && !name.startsWith('__vitest')) state.set(name, value);
   }
   for (const [name, value] of Object.entries(process.env)) state.set(`$${name}`, value);
+  state
+    .set('crypto', crypto)
+    .set('performance', performance)
+    .set('Date.now', Date.now)
+    .set('Math.random', Math.random);
   return state.set('Error.stackTraceLimit', Error.stackTraceLimit).set('process.cwd()', process.cwd());
 }

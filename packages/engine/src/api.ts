@@ -111,7 +111,7 @@ export interface ScanRow {
 export interface Prune {
   /** Tells whether a file or block with these statistics may hold rows of interest: only `false` skips it. Other scans are shown the same statistics: do not change them. */
   readonly mayMatch: MayMatch;
-  /** Decides for each row; called with every row that was read, which it must not write to. */
+  /** Decides for each row; called with every row that was read, also one that a skipped row has replaced; it must not write to it. */
   readonly where: (row: ScanRow) => boolean;
   /** Called once when the scan ends, however it ends, with what was skipped. */
   readonly onEnd?: ((report: PruneReport) => void) | undefined;

@@ -232,3 +232,26 @@ it('an answer that is no answer skips nothing, and a promise is refused', async 
   const late = { mayMatch: () => true, where: () => Promise.resolve(false) as never };
   expect(await codeOf(() => store.scan({ prune: late }))).toBe('CLORTHO_INVALID');
 });
+
+it.each([false, true])(
+  'folds no operand onto a value that was replaced by a skipped one: backwards=%s',
+  async (reverse) => {
+    const pairs: string[] = [];
+    const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
+      pairs.push(`${older} ${newer}`);
+      return newer;
+    };
+    await using store = await open('memory:', {
+      compaction: 'manual',
+      families: { default: { statistics, merge: { name: 'newer', version: 1, merge } } },
+    });
+    await store.put('key', Uint8Array.of(1));
+    await store.compact();
+    await store.put('key', Uint8Array.of(9));
+    await store.family('default').merge('key', Uint8Array.of(2));
+    const values: number[][] = [];
+    for await (const { value } of store.scan({ prune: between(1, 2), reverse })) values.push([...value]);
+    expect(values).toEqual([[2]]);
+    expect(pairs).toEqual(['9 2']);
+  },
+);

@@ -166,6 +166,42 @@ describe('a scan', () => {
     await store.close();
   });
 
+  it('reads less ahead while others hold much, and as much as ever when they have ended', async () => {
+    const backends = newBackends();
+    const [runs, rows] = [8, 160];
+    const options = {
+      ...quiet,
+      ...backends,
+      families: { default: { codec: 'none' } },
+      cacheBytes: 0,
+    } as const;
+    const value = new Uint8Array(32 * KIB);
+    await using writer = await open('memory:', options);
+    for (let run = 0; run < runs; run += 1)
+      await writer.write(
+        Array.from({ length: rows }, (_, row) => ({ type: 'put', key: keyOf(row * runs + run), value })),
+      );
+    let most = 0;
+    const get: typeof backends.objects.get = (key, range) => {
+      most = Math.max(most, range?.length ?? 0);
+      return backends.objects.get(key, range);
+    };
+    const objects = { ...hookedObjects(backends.objects, () => undefined), get };
+    await using store = await open('memory:', { ...options, objects });
+    const largestRequest = async (): Promise<number> => {
+      most = 0;
+      for await (const _ of store.scan({ gte: keyOf(90 * runs) }).chunks());
+      return most;
+    };
+    const resting = Array.from({ length: 32 }, () => store.scan());
+    for (const scan of resting) for (let row = 0; row < 50 * runs; row += 1) await scan.next();
+    const beside = await largestRequest();
+    expect(beside).toBeGreaterThan(200 * KIB);
+    expect(beside).toBeLessThanOrEqual(256 * KIB);
+    for (const scan of resting) await scan.return();
+    expect(await largestRequest()).toBeGreaterThan(900 * KIB);
+  });
+
   it('works without memory for blocks', async () => {
     const store = await open('memory:', { ...quiet, ...(await newScene()), cacheBytes: 0 });
     const { totals } = await store.stats();

@@ -133,33 +133,40 @@ it('a block that is loaded counts as missed once, and a file that is opened, too
   expect((await store.stats()).blockCache).toMatchObject({ misses: 4, hits: blockCache.hits });
 });
 
-it('callers who give up on a file that never opens leave nothing behind', async () => {
-  const backends = newBackends();
-  const writer = await open('memory:', { ...quiet, ...backends });
-  const keys = Array.from({ length: 100 }, (_, row) => keyOf(row));
-  await writer.write(keys.map((key, row) => ({ type: 'put', key, value: noise(row, 1000) })));
-  await writer.close();
-  const gate = newGate();
-  const objects = hookedObjects(backends.objects, (call, key, signal) =>
-    call === 'get' && key.startsWith('sst/') ? abortable(gate.wait(), signal) : undefined,
-  );
-  const store = await open('memory:', { ...quiet, ...backends, objects });
-  onTestFinished(() => store.close());
-  setFlagsFromString('--expose-gc');
-  const heapAfter = async (rounds: number): Promise<number> => {
-    for (let round = 0; round < rounds; round += 1) {
-      const stop = new AbortController();
-      const reads = keys.map((key) => codeOf(() => store.get(key, { signal: stop.signal })));
-      await new Promise(setImmediate);
-      stop.abort();
-      await Promise.all(reads);
-    }
-    (runInNewContext('gc') as () => void)();
-    return process.memoryUsage().heapUsed;
-  };
-  const before = await heapAfter(100);
-  // Each had left 200 bytes and more.
-  expect((await heapAfter(400)) - before).toBeLessThan(400 * keys.length * 50);
-  gate.open();
-  expect(await store.get(keyOf(7))).toEqual(noise(7, 1000));
-});
+it.each(['gets', 'scans'])(
+  '%s that give up on a file that never opens leave nothing behind',
+  async (kind) => {
+    const backends = newBackends();
+    const writer = await open('memory:', { ...quiet, ...backends });
+    const keys = Array.from({ length: 100 }, (_, row) => keyOf(row));
+    const puts = keys.map((key, row) => ({ type: 'put', key, value: noise(row, 1000) }) as const);
+    // Scans wait for the range deletes, of whatever keys.
+    await writer.write(kind === 'gets' ? puts : [...puts, { type: 'deleteRange', start: 'y', end: 'z' }]);
+    await writer.close();
+    const gate = newGate();
+    const objects = hookedObjects(backends.objects, (call, key, signal) =>
+      call === 'get' && key.startsWith('sst/') ? abortable(gate.wait(), signal) : undefined,
+    );
+    const store = await open('memory:', { ...quiet, ...backends, objects });
+    onTestFinished(() => store.close());
+    const read = (key: string, signal: AbortSignal): Promise<unknown> =>
+      kind === 'gets' ? store.get(key, { signal }) : store.scan({ gte: key, signal }).next();
+    setFlagsFromString('--expose-gc');
+    const heapAfter = async (rounds: number): Promise<number> => {
+      for (let round = 0; round < rounds; round += 1) {
+        const stop = new AbortController();
+        const reads = keys.map((key) => codeOf(() => read(key, stop.signal)));
+        await new Promise(setImmediate);
+        stop.abort();
+        await Promise.all(reads);
+      }
+      (runInNewContext('gc') as () => void)();
+      return process.memoryUsage().heapUsed;
+    };
+    const before = await heapAfter(100);
+    // Each had left 200 bytes and more.
+    expect((await heapAfter(400)) - before).toBeLessThan(400 * keys.length * 50);
+    gate.open();
+    expect(await store.get(keyOf(7))).toEqual(noise(7, 1000));
+  },
+);

@@ -29,6 +29,13 @@ import { stallWatch } from './stall-watch.ts';
 const TASKS_MAX = 3;
 /** A read that waited so long for others would have been faster past the cache, and so would those behind it. */
 const WAIT_MS_MAX = 2000;
+/**
+ * Where callers give up sooner, the disk would serve only reads that are about to be given up. So after one has that had waited so long, reads wait
+ * a quarter as long, for a while: a page may take three turns.
+ */
+const GIVEN_UP_MS_MIN = 200;
+const HASTY_FRACTION = 1 / 4;
+const HASTY_MS = 10_000;
 const TOO_SLOW =
   'reads take too long for a cache: the disk is slow, or the thread pool of the process is busy';
 
@@ -121,12 +128,21 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
   let failures = 0;
   /** How long the read that began last had waited for its place. */
   let waitedMs = 0;
+  /** How long reads wait since one was given up, and until when. */
+  let haste = { waitMs: WAIT_MS_MAX, until: Number.NEGATIVE_INFINITY };
   let havePagesFailed = false;
 
   // Late calls hold memory and threads, so there are no more tries while there are many.
   const isHung = (): boolean => watch.late >= options.failuresMax;
   const mayTry = (part: Part): boolean => !isClosed && !isHung() && part.allows();
-  const mayRead = (): boolean => mayTry(reads) && (waitedMs < WAIT_MS_MAX || reads.places.waiting === 0);
+  const waitMsMax = (): number => (options.clock.monotonic() < haste.until ? haste.waitMs : WAIT_MS_MAX);
+  const mayRead = (): boolean => mayTry(reads) && (reads.places.waiting === 0 || waitedMs < waitMsMax());
+
+  const noteGivenUp = (since: number): void => {
+    const now = options.clock.monotonic();
+    if (now - since < GIVEN_UP_MS_MIN) return;
+    haste = { waitMs: Math.min(waitMsMax(), HASTY_FRACTION * (now - since)), until: now + HASTY_MS };
+  };
 
   const noteTime = (isPage: boolean, tookMs: number): void => {
     const arePagesSlow = isPage && pageReads.add(tookMs);
@@ -153,10 +169,13 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     signal: AbortSignal | undefined,
   ): Promise<T | undefined> => {
     const since = options.clock.monotonic();
-    return reads.places.run(async () => {
+    const reading = reads.places.run(async () => {
       waitedMs = options.clock.monotonic() - since;
       return mayRead() ? attempt(reads, task, () => true, verdictOfRead(isPage, idleMs())) : undefined;
     }, signal);
+    // The caller is told.
+    if (signal !== undefined) reading.catch(() => noteGivenUp(since));
+    return reading;
   };
 
   const openFile = async (): Promise<SharedFile | undefined> => {

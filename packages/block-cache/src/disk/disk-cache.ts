@@ -216,7 +216,7 @@ function diskCache({
     const missing: PageKey[] = [];
     for (const key of keys) {
       if (key.length > queueBytesMax || writer.find(key) !== undefined) continue;
-      if (await store.hasRoomFor(key)) missing.push(key);
+      if (await store.hasRoomFor(key, signal)) missing.push(key);
     }
     const flights = loader.load(missing, fetch, () => 'nothing', signal);
     return keptBytes(missing, async (_, index) => {

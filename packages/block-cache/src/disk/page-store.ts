@@ -53,7 +53,7 @@ export interface PageStore {
   /** Returns `[start, end)` of a page, bytes that are the caller's, or `undefined`. `signal` ends the wait for the disk, with `CLORTHO_ABORTED`. */
   read(key: PageKey, start: number, end: number, signal?: AbortSignal): Promise<Uint8Array | undefined>;
   /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for. */
-  hasRoomFor(key: PageKey): Promise<boolean>;
+  hasRoomFor(key: PageKey, signal?: AbortSignal): Promise<boolean>;
   /** Tells whether none of these pages, of which ranges were just missed, would be taken in. Then these misses are remembered. */
   refuses(keys: readonly PageKey[], missedOf: (key: PageKey) => PageRange): boolean;
   /**
@@ -209,8 +209,8 @@ export function pageStore(
       }
       return typeof found === 'string' ? undefined : found;
     },
-    async hasRoomFor(key) {
-      const set = await refresh(setOf(key));
+    async hasRoomFor(key, signal) {
+      const set = await refresh(setOf(key), signal);
       return set !== undefined && canWarm(set, key.tag, mayGrow());
     },
     refuses(keys, missedOf) {

@@ -134,6 +134,47 @@ describe('a disk that is slow', () => {
     files.gate = () => run(() => clock.sleep(ms));
   };
 
+  it.each([
+    { afterMs: 100, isRead: true },
+    { afterMs: 300, isRead: false },
+  ])('serves those who wait when one gives up after $afterMs ms: $isRead', async ({ afterMs, isRead }) => {
+    const { cache, files, clock } = await opened(16);
+    await cache.put(object, 0, all);
+    slow(files, clock, 200);
+    const stop = new AbortController();
+    const getAll = () => Promise.all(Array.from({ length: 9 }, () => cache.get(object, 0, 10)));
+    const gets = getAll();
+    const leaving = cache.get(object, 0, 10, { signal: stop.signal }).catch((error: unknown) => error);
+    await clock.pass(afterMs);
+    stop.abort();
+    expect(await leaving).toMatchObject({ code: 'CLORTHO_ABORTED' });
+    await clock.pass(10_100);
+    expect((await gets)[6] !== undefined).toBe(isRead);
+    const later = getAll();
+    await clock.pass(1500);
+    expect(await later).not.toContain(undefined);
+  });
+
+  it('does not hold up warming that is given up', async () => {
+    const { cache, files, clock } = await opened(16);
+    await cache.put(object, 0, all);
+    slow(files, clock, 200);
+    const stop = new AbortController();
+    const gets = Promise.all(Array.from({ length: 9 }, () => cache.get(object, 0, 10)));
+    let outcome: unknown;
+    const warming = cache
+      .warm(other, fetchOf(other).fetch, { signal: stop.signal })
+      .catch((error: unknown) => {
+        outcome = error;
+      });
+    await clock.pass(10);
+    stop.abort();
+    await clock.pass(10);
+    expect(outcome).toMatchObject({ code: 'CLORTHO_ABORTED' });
+    await clock.pass(1500);
+    await Promise.all([gets, warming]);
+  });
+
   it('has not failed, however much it has to do, but is not waited for for long', async () => {
     const large = objectOf('sst/large.sst', 64 * PAGE);
     const { cache, files, clock, kinds } = await opened(256);

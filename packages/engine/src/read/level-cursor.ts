@@ -95,6 +95,11 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     return this.#cursor?.awaitsAsked === true;
   }
 
+  /** As {@link SstCursor.bytesAhead}. */
+  get bytesAhead(): number {
+    return this.#cursor?.bytesAhead ?? 0;
+  }
+
   /** As {@link SstCursor.rowsAhead}. Files are taken to be like the one in the middle: there may be thousands. */
   get rowsAhead(): number | undefined {
     if (this.#forward && this.#index < 0) return undefined;

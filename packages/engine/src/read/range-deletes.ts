@@ -9,7 +9,7 @@
  *
  * Base has none: compaction turns a range delete that reaches it into the end of what it covered.
  */
-import { allSteps, type Steps } from '@clortho/base';
+import { allSteps, Flight, type Steps } from '@clortho/base';
 import { clipRangeDeletes } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, type RangeDelete, RangeDeleteIndex, type RangeDeletes, type Sst } from '@clortho/sst';
@@ -31,8 +31,8 @@ interface Group {
   loading?: Promise<void> | undefined;
 }
 
-/** By the delta array of a view, which is never changed in place. `null`: there are none; a promise: they are being loaded. */
-const ofTiers = new WeakMap<readonly FileEntry[], RangeDeletes | null | Promise<RangeDeletes | undefined>>();
+/** By the delta array of a view, which is never changed in place. `null`: there are none; a flight: they are being loaded. */
+const ofTiers = new WeakMap<readonly FileEntry[], RangeDeletes | null | Flight<RangeDeletes | undefined>>();
 /** By their oldest files. */
 const groups = new WeakMap<FileEntry, Group>();
 
@@ -42,7 +42,7 @@ export function rangeDeletesOf(
   delta: readonly FileEntry[],
 ): RangeDeletes | undefined | typeof BLOCKED {
   const known = ofTiers.get(delta);
-  if (known !== undefined) return known instanceof Promise ? BLOCKED : (known ?? undefined);
+  if (known !== undefined) return known instanceof Flight ? BLOCKED : (known ?? undefined);
   const all = groupsOf(delta);
   for (const group of all) {
     if (group.index !== undefined) continue;
@@ -54,12 +54,14 @@ export function rangeDeletesOf(
   return noted(delta, all);
 }
 
-/** As {@link rangeDeletesOf}, doing what that is blocked on: once, for all who ask meanwhile. */
+/** As {@link rangeDeletesOf}, doing what that is blocked on: once, for all who ask meanwhile. `signal` ends the wait, not the work. */
 export async function loadRangeDeletes(
   tables: Tables,
   delta: readonly FileEntry[],
+  signal?: AbortSignal,
 ): Promise<RangeDeletes | undefined> {
   const known = ofTiers.get(delta);
+  if (known instanceof Flight) return known.join(signal);
   if (known !== undefined) return known ?? undefined;
   const all = groupsOf(delta);
   const loading = Promise.all(all.map((group) => load(tables, group))).then(
@@ -69,8 +71,11 @@ export async function loadRangeDeletes(
       throw error;
     },
   );
-  ofTiers.set(delta, loading);
-  return loading;
+  // Whoever waits is told, and there may be nobody.
+  loading.catch(() => undefined);
+  const flight = new Flight(false, () => loading);
+  ofTiers.set(delta, flight);
+  return flight.join(signal);
 }
 
 function groupsOf(delta: readonly FileEntry[]): Group[] {

@@ -55,7 +55,7 @@ export async function* readHistory(
   const cursors = await cursorsFor(target, key, read, turn, signal);
   if (cursors.length === 0) return;
   try {
-    const rangeDeletes = await abortable(loadRangeDeletes(target.tables, target.files.delta), signal);
+    const rangeDeletes = await loadRangeDeletes(target.tables, target.files.delta, signal);
     const rules = target.family.rulesWith(rangeDeletes);
     for await (const page of pagesOf(new MergingCursor(cursors, turn), key, rules, read, signal))
       yield* entriesOf(page.filter(({ timestamp }) => timestamp < span.to));
@@ -105,7 +105,7 @@ async function cursorsFor(
     if (sst.mayContain(hash.low, hash.high)) found[at] = sst;
   });
   const cursors = found.flatMap((sst) => sst?.cursor() ?? []);
-  for (const cursor of cursors) cursor.limitReadAhead(tables.readAheadShare(cursors.length));
+  for (const cursor of cursors) cursor.limitReadAhead(tables.readAhead.shareAlone(cursors.length));
   return cursors;
 }
 

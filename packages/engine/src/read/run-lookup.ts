@@ -1,5 +1,5 @@
 /** Running a lookup to its end: at once where memory can answer, else with loads in between. */
-import { abortable, type Hash64 } from '@clortho/base';
+import { type Hash64 } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import { BLOCKED } from '@clortho/sst';
 import type { Lookup, LookupTarget } from './lookup.ts';
@@ -56,7 +56,7 @@ export function resolveLookup<T>(
 ): T | undefined | Promise<T | undefined> {
   const resolved = lookup.resolve();
   if (resolved !== BLOCKED) return endLookup(lookup, resolved, target, key, use);
-  return abortable(loadRangeDeletes(target.tables, target.files.delta), signal).then(() => {
+  return loadRangeDeletes(target.tables, target.files.delta, signal).then(() => {
     const again = lookup.resolve();
     if (again === BLOCKED) throw new TypeError('loaded range deletes are at hand');
     return endLookup(lookup, again, target, key, use);

@@ -11,7 +11,7 @@
  * - Rows come in key order (reversed with `reverse`), each key at most once. Current is trusted to have one row per key, also across blocks.
  * - A row that is gathered is what a point lookup at the same time finds, unless files or blocks were skipped by their statistics.
  */
-import { abortable, allEnded, isEmptyInterval, type KeyInterval, keyInterval } from '@clortho/base';
+import { allEnded, isEmptyInterval, type KeyInterval, keyInterval } from '@clortho/base';
 import {
   collectGroup,
   collectGroupBackward,
@@ -67,7 +67,7 @@ export class ShardScan {
   /**
    * Gathers rows, of which `into` has none, until there are `rowsMax` or `bytesMax` of them (ROW; there may be no further), a load is needed (BLOCKED)
    * or the interval ends (END); ROW as well, with fewer rows or none, after many keys or versions that are not shown. `onFolded` hears of
-   * rows whose value was folded from operands, before they are added.
+   * rows whose newest version is an operand, before they are added: a pruned scan does not fold them.
    */
   fill(into: GatheredRows, rowsMax: number, bytesMax: number, onFolded?: (row: number) => void): Step {
     if (this.#rules === undefined) return BLOCKED;
@@ -130,6 +130,9 @@ export class ShardScan {
       leg.step = collect(leg.cursor, group, leg.step, time.asOf, this.#lookUp);
       if (leg.step === BLOCKED) return BLOCKED;
       group.dropUpTo(leg.floor);
+      // What lies beneath an operand may have been replaced by what was skipped: its check folds it.
+      if (pruning !== undefined && group.kinds[0] === MERGE)
+        group.dropUpTo((group.timestamps[0] as number) - 1);
       const resolved = resolveAt(group, time.asOf, rules, time.expiryAt);
       if (resolved === undefined) {
         hidden += 1;
@@ -137,7 +140,7 @@ export class ShardScan {
       } else {
         this.#hiddenKeys?.endAt(group);
         if (group.kinds[0] === MERGE) onFolded?.(into.length);
-        if (resolved.owned && pruning === undefined) noteFold(target, group, resolved);
+        if (resolved.owned) noteFold(target, group, resolved);
         into.addResolved(group, resolved);
       }
       passed += group.bytesPassed;
@@ -185,6 +188,6 @@ export class ShardScan {
 
   async #loadRules(signal: AbortSignal | undefined): Promise<void> {
     const { tables, family, files } = this.#range.target;
-    this.#rules = family.rulesWith(await abortable(loadRangeDeletes(tables, files.delta), signal));
+    this.#rules = family.rulesWith(await loadRangeDeletes(tables, files.delta, signal));
   }
 }

@@ -110,6 +110,8 @@ export class ShardCursor {
   /** How often it was blocked, and how often inputs were told to prefetch, one after the other. */
   #loads = 0;
   #prefetches = 0;
+  /** How often it was told of a load: with every round of its inputs it asks the budget again. */
+  #turns = 0;
   #isLong = false;
   readonly #tables: Tables;
   readonly #report: PruneReport;
@@ -161,8 +163,7 @@ export class ShardCursor {
   /** Is told before every load, and how many rows the limit leaves. A merge waits for one input at a time: the others would each make it wait in turn. */
   willLoad(interval: KeyInterval, rowsLeft: number, signal: AbortSignal | undefined): void {
     const [inputs, tables] = [this.#inputs, this.#tables];
-    if (this.#loads === 0)
-      for (const input of inputs) input.limitReadAhead(tables.readAheadShare(inputs.length), interval);
+    if (this.#turns++ % inputs.length === 0) this.#shareReadAhead(interval);
     const expects = !this.#isLong && rowsLeft <= EXPECTED_ROWS_MAX && this.#range.showsMost;
     if (expects) this.#expect(rowsLeft, signal);
     // To come to what was asked for by the limit is no sign of a long scan.
@@ -175,6 +176,7 @@ export class ShardCursor {
 
   /** Lets go of all files and completes the report. */
   close(): void {
+    if (this.#turns > 0) this.#tables.readAhead.leave(this);
     for (const input of this.#inputs) {
       if (!(input instanceof LevelCursor)) leaveFile(input, this.#report);
       else {
@@ -182,6 +184,13 @@ export class ShardCursor {
         if (this.#range.pruning !== undefined) this.#report.filesRead -= input.filesAhead;
       }
     }
+  }
+
+  #shareReadAhead(interval: KeyInterval): void {
+    const inputs = this.#inputs;
+    const bytes = inputs.reduce((sum, input) => sum + input.bytesAhead, 0);
+    const share = this.#tables.readAhead.share(this, bytes, inputs.length);
+    for (const input of inputs) input.limitReadAhead(share, interval);
   }
 
   /** Tells each input its share of so many rows, by what it has ahead, and a standard deviation more. */

@@ -145,7 +145,7 @@ export class StoredFiles {
   async readOnce(file: StoredFile, offset: number, length: number, signal?: AbortSignal): Promise<MergeRead> {
     if (file.content !== undefined)
       return { bytes: file.content.subarray(offset, offset + length), isNear: true, isShared: true };
-    const found = await this.#diskFor(file)?.get(this.#cached(file), offset, length);
+    const found = await this.#diskFor(file)?.get(this.#cached(file), offset, length, { signal });
     if (found !== undefined) return { bytes: found, isNear: true, isShared: true };
     return {
       bytes: await this.#get(file.id, offset, length, signal, MERGE_LANE),

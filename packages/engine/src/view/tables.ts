@@ -14,16 +14,13 @@ import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type Ss
 import { copyInTurns, Pace } from '../pace.ts';
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, tailWeightOf } from './open-file.ts';
+import { ReadAheadBudget } from './read-ahead-budget.ts';
 import type { MergeRead, StoredFile, StoredFiles, VanishedFile } from './stored-files.ts';
 
 /** Files up to this part of the budget of open files are kept whole when they were written here. */
 const WHOLE_FRACTION = 1 / 8;
 /** How much a scan reads at once in the end. */
 const READ_AHEAD_BYTES_MAX = 1024 * 1024;
-/** The cursors of one read share so much for what they read ahead, … */
-const READ_AHEAD_BYTES_SHARED = 16 * 1024 * 1024;
-/** … or this part of the budget of blocks, if that is more. */
-const READ_AHEAD_FRACTION = 1 / 4;
 /** Files are opened ahead only while fewer than so many are being opened. */
 export const OPENINGS_AHEAD_MAX = 64;
 /** To read so much takes a tenth longer than to read nothing: a scan takes a smaller file in one request, and not its tail first. */
@@ -56,6 +53,8 @@ export interface OpenedFromBytes {
 export class Tables {
   /** Where rows lie in the blocks of the cache. */
   readonly index: HashIndex;
+  /** What scans hold beside the cache. */
+  readonly readAhead: ReadAheadBudget;
   readonly #context: TablesContext;
   readonly #blocks: BlockCache<Block>;
   readonly #open: BlockCache<OpenFile>;
@@ -79,6 +78,7 @@ export class Tables {
     this.#context = context;
     this.#blocks = blockCache<Block>({ bytesMax: context.cacheBytes, weigh: (block) => block.weight });
     this.index = new HashIndex(this.#blocks);
+    this.readAhead = new ReadAheadBudget(context.cacheBytes);
     this.#open = blockCache<OpenFile>({
       bytesMax: context.tableBytes,
       weigh: ({ weight }) => weight,
@@ -129,11 +129,6 @@ export class Tables {
   /** The same for a block that has to wait in the cache. */
   get mayLoadEarly(): boolean {
     return this.#context.cacheBytes > 0 && this.mayReadEarly;
-  }
-
-  /** Returns how much each of so many cursors of one read may read ahead. */
-  readAheadShare(cursors: number): number {
-    return Math.max(READ_AHEAD_BYTES_SHARED, READ_AHEAD_FRACTION * this.#context.cacheBytes) / cursors;
   }
 
   /** Tells whether the file is open, or can be without pushing out others once those that are being opened are there. */

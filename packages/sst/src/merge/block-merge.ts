@@ -6,13 +6,15 @@
  *     lane 2   [block][block] ─┘
  *
  * For puts and deletes, of which it drops the versions that no time needs; whoever has operands, range deletes or anything to ask
- * of a row merges with {@link MergingCursor}. What comes out are the bytes that {@link SstWriter} makes of the same rows.
+ * of a row merges with {@link MergingCursor}: range deletes are in no block, so it neither applies nor refuses them. No two inputs may have
+ * the same key at the same timestamp. What comes out are the bytes that {@link SstWriter} makes of the same rows.
  *
  * Invariants:
  * - Views are valid until the next call.
  */
+import { ClorthoError } from '@clortho/base';
 import type { AssemblyFunctions } from '../assembly/assembly.ts';
-import { BlockWorkshop, type EncodedBlock } from '../assembly/block-workshop.ts';
+import { BlockWorkshop, ENCODED_BLOCK_BYTES_MAX, type EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Codec } from '../codec/codec.ts';
 import { lz4 } from '../codec/lz4.ts';
 import { none } from '../codec/none.ts';
@@ -35,6 +37,7 @@ export const SUPERSEDED = 4;
 export interface BlockMergeOptions {
   /** How many inputs there are: 1 to {@link LANES_MAX}. */
   readonly lanes: number;
+  /** How large the blocks are that come out: 1 byte to 1 MiB. */
   readonly blockBytes: number;
   readonly codec: 'none' | 'lz4';
   /** Deletes vanish, and of each key only the newest version stays: the others are told one by one. */
@@ -70,20 +73,28 @@ export class BlockMerge {
   readonly #workshop: BlockWorkshop;
   readonly #functions: AssemblyFunctions;
   readonly #sources: (StoredBlocks | undefined)[];
+  /** A bit for each lane that was given neither a block nor its end. */
+  #unfed: number;
 
   private constructor(workshop: BlockWorkshop, options: BlockMergeOptions) {
     const { lanes, blockBytes, codec, intoBase, horizon, pins } = options;
     this.#workshop = workshop;
     this.#functions = workshop.functions;
     this.#sources = Array.from({ length: lanes }, () => undefined);
+    this.#unfed = 2 ** lanes - 1;
     const packs = codec === 'lz4';
     const pinsAt = this.#functions.begin(lanes, blockBytes, packs, intoBase, horizon, pins.length);
     workshop.look();
     new Float64Array(workshop.bytes.buffer, pinsAt, pins.length).set(pins);
   }
 
-  /** Begins a merge; `undefined` on a runtime without WebAssembly. */
+  /**
+   * Begins a merge; `undefined` on a runtime without WebAssembly.
+   *
+   * @throws {ClorthoError} `CLORTHO_INVALID` for an option out of bounds.
+   */
   static begin(options: BlockMergeOptions): BlockMerge | undefined {
+    checkOptions(options);
     const workshop = BlockWorkshop.take();
     return workshop && new BlockMerge(workshop, options);
   }
@@ -123,6 +134,7 @@ export class BlockMerge {
       upper?.length ?? UNBOUNDED,
     );
     this.#sources[lane] = blocks;
+    this.#unfed &= ~(1 << lane);
     if (entered !== rows || (lower === undefined && !this.#isFirst(lane, blocks))) return damaged(blocks);
     return functions.rowsLeft.value;
   }
@@ -131,14 +143,20 @@ export class BlockMerge {
   finish(lane: number): void {
     this.#functions.finishLane(lane);
     this.#sources[lane] = undefined;
+    this.#unfed &= ~(1 << lane);
   }
 
   /**
    * Merges until there is something to do; every lane has a row or is finished.
    *
-   * @throws {ClorthoError} `CLORTHO_CORRUPT` if rows are out of order, or neither puts nor deletes.
+   * @throws {ClorthoError} `CLORTHO_CORRUPT` if rows are out of order, or neither puts nor deletes; `CLORTHO_INVALID` if a lane was never given a block.
    */
   run(): number {
+    if (this.#unfed !== 0)
+      throw new ClorthoError(
+        'CLORTHO_INVALID',
+        'every lane needs a block, or its end, before the merge runs',
+      );
     const stop = this.#functions.run();
     if (stop === NEEDS) this.lane = this.#functions.winner();
     else if (stop !== MERGED) this.#workshop.look();
@@ -201,6 +219,20 @@ export class BlockMerge {
     const start = this.#functions.keyAt(lane) >>> 0;
     return this.#workshop.bytes.subarray(start, start + this.#functions.keyLengthAt(lane));
   }
+}
+
+function checkOptions({ lanes, blockBytes, codec, horizon, pins }: BlockMergeOptions): void {
+  const check = (isValid: boolean, wanted: string, option: string): void => {
+    if (!isValid) throw new ClorthoError('CLORTHO_INVALID', `a merge of blocks takes ${wanted}: ${option}`);
+  };
+  const isUpTo = (count: number, max: number): boolean =>
+    Number.isInteger(count) && count >= 1 && count <= max;
+  const isTime = (time: number): boolean => typeof time === 'number' && !Number.isNaN(time);
+  check(isUpTo(lanes, LANES_MAX), `1 to ${LANES_MAX} lanes`, `lanes=${lanes}`);
+  check(isUpTo(blockBytes, ENCODED_BLOCK_BYTES_MAX), 'blocks of 1 byte to 1 MiB', `blockBytes=${blockBytes}`);
+  check(codec === 'none' || codec === 'lz4', 'none or lz4', `codec=${codec}`);
+  check(isTime(horizon), 'a time', `horizon=${horizon}`);
+  check(Array.isArray(pins) && pins.every(isTime), 'an array of times', 'pins');
 }
 
 /** Returns what the module takes of a block: LZ4 as it is, all else without its codec; `undefined` if that fails. */

@@ -92,6 +92,11 @@ export class ReadAhead {
     this.#needed = needed;
   }
 
+  /** What its stretch and those that were asked for early have together. */
+  get bytes(): number {
+    return this.#bytes.length + (this.#early?.bytesBy((from, to) => this.#bytesWithin(from, to)) ?? 0);
+  }
+
   /** Tells whether a block is one of those that were loaded last. */
   holds(ordinal: number): boolean {
     return ordinal >= this.#first && ordinal < this.#end;

@@ -154,6 +154,11 @@ export class SstCursor implements BlockCursor {
     return this.#waiting && this.#ahead.isAskedFor(this.#wishOrdinal);
   }
 
+  /** How many stored bytes it holds or has asked for: what {@link limitReadAhead} bounds. */
+  get bytesAhead(): number {
+    return this.#ahead.bytes;
+  }
+
   /** About how many rows lie ahead of it, within its bounds and those of {@link limitReadAhead}; `undefined` before its first move. Throws as a move does. */
   get rowsAhead(): number | undefined {
     if (!this.#waiting && this.#direction === 1 && this.#ordinal < this.#firstBlock) return undefined;

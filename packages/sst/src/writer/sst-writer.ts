@@ -187,12 +187,15 @@ export class SstWriter {
    * Appends a block as it is, copying its bytes. It was made by a {@link BlockMerge}, or for a file without timestamps
    * by a {@link BlockEncoder}. Its rows come after all that were appended, which is not checked again.
    *
-   * @throws {ClorthoError} `CLORTHO_CLOSED` after {@link finish}; `CLORTHO_INVALID` if the file has collectors, or too many blocks.
+   * @throws {ClorthoError} `CLORTHO_CLOSED` after {@link finish}; `CLORTHO_INVALID` if the file has collectors, or too many blocks, or
+   * no timestamps where the block has some.
    */
   appendBlock(block: EncodedBlock): void {
     if (this.#finished) throw finishedError();
     if (this.#collectors.length > 0)
       throw new ClorthoError('CLORTHO_INVALID', 'collectors cannot see the rows of a whole block');
+    if (this.#options.timestampsAbsent && block.maxTimestamp !== 0)
+      throw new ClorthoError('CLORTHO_INVALID', 'a block with timestamps does not go into a file without');
     this.#flush();
     this.#checkBlocks();
     const codec = block.isCompressed ? lz4 : none;

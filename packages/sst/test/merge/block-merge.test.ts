@@ -1,6 +1,6 @@
 /** That merging blocks in WebAssembly trusts a file no more than reading it does: every damaged or hostile file of the fuzzer is merged. */
 import { concatBytes, isClorthoError } from '@clortho/base';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { corpusOf } from '../../fuzz/corpus/corpus.ts';
 import { Draw, seedOf } from '../../fuzz/draw.ts';
 import { trialOf } from '../../fuzz/fuzz-case.ts';
@@ -24,7 +24,7 @@ const SEED = 21;
 const CASES = 4000;
 
 /** Returns the file that a merge makes of one input; of several versions of a key, all stay. */
-async function mergedAlone(sst: Sst, blockBytes: number): Promise<Uint8Array> {
+async function mergedAlone(sst: Sst, blockBytes: number, timestamps?: 'absent'): Promise<Uint8Array> {
   const merge = BlockMerge.begin({
     lanes: 1,
     blockBytes,
@@ -34,7 +34,7 @@ async function mergedAlone(sst: Sst, blockBytes: number): Promise<Uint8Array> {
     pins: [],
   });
   if (merge === undefined) expect.fail('this runtime has WebAssembly');
-  const writer = new SstWriter({ blockBytes });
+  const writer = new SstWriter({ blockBytes, timestamps });
   const blocks = sst.storedBlocks({ readAheadBytes: 2000 });
   try {
     for (let stop: number = NEEDS; stop !== MERGED; stop = merge.run()) {
@@ -160,4 +160,36 @@ it('values that claim to come to 2^32 bytes are refused, not taken from the memo
   const sst = Sst.openBytes(concatBytes(writer.take()));
   expect(await outcomeOf(async () => rowsOf(sst))).toBe('CLORTHO_CORRUPT');
   expect(await outcomeOf(() => mergedAlone(sst, 32 * 1024))).toBe('CLORTHO_CORRUPT');
+});
+
+describe('what a merge of blocks refuses', () => {
+  const options = { lanes: 1, blockBytes: 100, codec: 'lz4', intoBase: false, horizon: 0, pins: [] } as const;
+  const invalid = expect.objectContaining({ code: 'CLORTHO_INVALID' });
+
+  it.each<object>([
+    { lanes: 0 },
+    { lanes: 17 },
+    { blockBytes: 0 },
+    { blockBytes: undefined },
+    { blockBytes: 2 ** 20 + 1 },
+    { codec: 'deflate' },
+    { horizon: undefined },
+    { pins: [Number.NaN] },
+  ])('%o', (wrong) => {
+    expect(() => BlockMerge.begin({ ...options, ...wrong })).toThrow(invalid);
+  });
+
+  it('to run before its lanes have anything', () => {
+    const merge = BlockMerge.begin(options) as BlockMerge;
+    expect(() => merge.run()).toThrow(invalid);
+    merge.release();
+  });
+
+  it('to put its timestamps into a file without', async () => {
+    const writer = new SstWriter();
+    writer.appendRow({ key: Uint8Array.of(1), timestamp: 5, kind: PUT, value: Uint8Array.of(2) });
+    writer.finish();
+    const sst = Sst.openBytes(concatBytes(writer.take()));
+    await expect(mergedAlone(sst, 100, 'absent')).rejects.toEqual(invalid);
+  });
 });
