@@ -188,8 +188,8 @@ export class ShardCursor {
 
   #shareReadAhead(interval: KeyInterval): void {
     const inputs = this.#inputs;
-    const bytes = inputs.reduce((sum, input) => sum + input.bytesAhead, 0);
-    const share = this.#tables.readAhead.share(this, bytes, inputs.length);
+    const held = inputs.map((input) => input.bytesAhead);
+    const share = this.#tables.readAhead.share(this, held);
     for (const input of inputs) input.limitReadAhead(share, interval);
   }
 

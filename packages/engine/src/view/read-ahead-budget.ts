@@ -42,8 +42,9 @@ export class ReadAheadBudget {
     return this.#oneBytes / cursors;
   }
 
-  /** Hears how many bytes a scan holds or has asked for, and returns how much each of its cursors may have from now on. */
-  share(scan: object, bytes: number, cursors: number): number {
+  /** Hears how many bytes the cursors of a scan hold or have asked for, and returns how much each may have from now on. */
+  share(scan: object, held: readonly number[]): number {
+    const bytes = held.reduce((sum, each) => sum + each, 0);
     const claim = this.#claims.get(scan) ?? (bytes > COUNTED_BYTES_MIN ? this.#enter(scan) : undefined);
     const others = this.#bytes - (claim?.bytes ?? 0);
     if (claim !== undefined) {
@@ -51,7 +52,9 @@ export class ReadAheadBudget {
       this.#bytes = others + bytes;
     }
     const room = Math.max(this.#allBytes - others, this.#allBytes / Math.max(1, this.#scans), SCAN_BYTES_MIN);
-    return Math.min(this.shareAlone(cursors), Math.max(room / cursors, CURSOR_BYTES_MIN));
+    // Most runs are small beside base, and would not use a part of their own.
+    const large = held.filter((each) => each > CURSOR_BYTES_MIN / 4).length;
+    return Math.min(this.shareAlone(held.length), Math.max(room / Math.max(1, large), CURSOR_BYTES_MIN));
   }
 
   /** Hears that a scan holds nothing any more. */

@@ -10,7 +10,7 @@ const MIB = 1024 * KIB;
 /** Returns scans that hold so much each. */
 function holding(budget: ReadAheadBudget, count: number, bytes: number): object[] {
   const scans = Array.from({ length: count }, () => ({}));
-  for (const scan of scans) budget.share(scan, bytes, 1);
+  for (const scan of scans) budget.share(scan, [bytes]);
   return scans;
 }
 
@@ -26,14 +26,21 @@ it.each([
   const budget = new ReadAheadBudget(0);
   const others = holding(budget, row.others, row.each);
   const scan = {};
-  budget.share(scan, 5 * MIB, row.cursors);
-  expect(budget.share(scan, MIB, row.cursors)).toBe(row.share);
+  budget.share(scan, [5 * MIB]);
+  expect(budget.share(scan, new Array(row.cursors).fill(256 * KIB))).toBe(row.share);
   for (const other of [...others, ...others]) budget.leave(other);
-  expect(budget.share(scan, MIB, 1)).toBe(16 * MIB);
+  expect(budget.share(scan, [MIB])).toBe(16 * MIB);
+});
+
+it('cursors that hold little take no part of what a scan may have', () => {
+  const budget = new ReadAheadBudget(0);
+  const others = holding(budget, 100, MIB);
+  expect(budget.share({}, [MIB, 100 * KIB, 100 * KIB, 0])).toBe(2 * MIB);
+  others.forEach(budget.leave, budget);
 });
 
 it('a large cache has a larger budget', () => {
-  expect(new ReadAheadBudget(1024 * MIB).share({}, 0, 1)).toBe(256 * MIB);
+  expect(new ReadAheadBudget(1024 * MIB).share({}, [0])).toBe(256 * MIB);
 });
 
 it('scans that are dropped give their room back when they are collected, and those that have ended not twice', async () => {
@@ -42,10 +49,10 @@ it('scans that are dropped give their room back when they are collected, and tho
   const budget = new ReadAheadBudget(0);
   const kept = holding(budget, 52, MIB);
   holding(budget, 100, MIB).slice(50).forEach(budget.leave, budget);
-  expect(budget.share({}, 0, 1)).toBe(2 * MIB);
-  for (let round = 0; round < 100 && budget.share({}, 0, 1) < 12 * MIB; round += 1) {
+  expect(budget.share({}, [0])).toBe(2 * MIB);
+  for (let round = 0; round < 100 && budget.share({}, [0]) < 12 * MIB; round += 1) {
     collect();
     await setImmediate();
   }
-  expect(budget.share({}, 0, 1)).toBe((64 - kept.length) * MIB);
+  expect(budget.share({}, [0])).toBe((64 - kept.length) * MIB);
 });
