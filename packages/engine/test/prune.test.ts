@@ -238,7 +238,7 @@ it.each([false, true])(
   async (reverse) => {
     const pairs: string[] = [];
     const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
-      pairs.push(`${older} ${newer}`);
+      pairs.push(`${older.join()} ${newer.join()}`);
       return newer;
     };
     await using store = await open('memory:', {
