@@ -194,6 +194,8 @@ describe('a scan', () => {
       return most;
     };
     const resting = Array.from({ length: 32 }, () => store.scan());
+    // All of them find the files closed, and have cursors of lanes.
+    await Promise.all(resting.map((scan) => scan.next()));
     for (const scan of resting) for (let row = 0; row < 50 * runs; row += 1) await scan.next();
     const beside = await largestRequest();
     expect(beside).toBeGreaterThan(200 * KIB);

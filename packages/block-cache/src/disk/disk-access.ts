@@ -138,10 +138,11 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
   const waitMsMax = (): number => (options.clock.monotonic() < haste.until ? haste.waitMs : WAIT_MS_MAX);
   const mayRead = (): boolean => mayTry(reads) && (reads.places.waiting === 0 || waitedMs < waitMsMax());
 
-  const noteGivenUp = (since: number): void => {
+  const noteGivenUp = (since: number, idleSince: number): void => {
+    // A process that was busy has not waited for the disk.
+    if (idleMs() - idleSince < GIVEN_UP_MS_MIN) return;
     const now = options.clock.monotonic();
-    if (now - since < GIVEN_UP_MS_MIN) return;
-    haste = { waitMs: Math.min(waitMsMax(), HASTY_FRACTION * (now - since)), until: now + HASTY_MS };
+    haste = { waitMs: Math.min(WAIT_MS_MAX, HASTY_FRACTION * (now - since)), until: now + HASTY_MS };
   };
 
   const noteTime = (isPage: boolean, tookMs: number): void => {
@@ -174,7 +175,7 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
       return mayRead() ? attempt(reads, task, () => true, verdictOfRead(isPage, idleMs())) : undefined;
     }, signal);
     // The caller is told.
-    if (signal !== undefined) reading.catch(() => noteGivenUp(since));
+    if (signal !== undefined) reading.catch(noteGivenUp.bind(undefined, since, idleMs()));
     return reading;
   };
 

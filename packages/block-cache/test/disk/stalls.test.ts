@@ -135,25 +135,34 @@ describe('a disk that is slow', () => {
   };
 
   it.each([
-    { afterMs: 100, isRead: true },
-    { afterMs: 300, isRead: false },
-  ])('serves those who wait when one gives up after $afterMs ms: $isRead', async ({ afterMs, isRead }) => {
-    const { cache, files, clock } = await opened(16);
-    await cache.put(object, 0, all);
-    slow(files, clock, 200);
-    const stop = new AbortController();
-    const getAll = () => Promise.all(Array.from({ length: 9 }, () => cache.get(object, 0, 10)));
-    const gets = getAll();
-    const leaving = cache.get(object, 0, 10, { signal: stop.signal }).catch((error: unknown) => error);
-    await clock.pass(afterMs);
-    stop.abort();
-    expect(await leaving).toMatchObject({ code: 'CLORTHO_ABORTED' });
-    await clock.pass(10_100);
-    expect((await gets)[6] !== undefined).toBe(isRead);
-    const later = getAll();
-    await clock.pass(1500);
-    expect(await later).not.toContain(undefined);
-  });
+    { afterMs: 100, isBusy: false, isRead: true },
+    { afterMs: 300, isBusy: true, isRead: true },
+    { afterMs: 300, isBusy: false, isRead: false },
+  ])(
+    'serves those who wait when one gives up after $afterMs ms, busy=$isBusy: $isRead',
+    async ({ afterMs, isBusy, isRead }) => {
+      const clock = new ManualClock();
+      const { cache, files } = await opened(16, {
+        clock,
+        idleMs: () => (isBusy ? 0 : clock.ms),
+        slowMs: 1000,
+      });
+      await cache.put(object, 0, all);
+      slow(files, clock, 200);
+      const stop = new AbortController();
+      const getAll = () => Promise.all(Array.from({ length: 9 }, () => cache.get(object, 0, 10)));
+      const gets = getAll();
+      const leaving = cache.get(object, 0, 10, { signal: stop.signal }).catch((error: unknown) => error);
+      await clock.pass(afterMs);
+      stop.abort();
+      expect(await leaving).toMatchObject({ code: 'CLORTHO_ABORTED' });
+      await clock.pass(10_100);
+      expect((await gets)[6] !== undefined).toBe(isRead);
+      const later = getAll();
+      await clock.pass(1500);
+      expect(await later).not.toContain(undefined);
+    },
+  );
 
   it('does not hold up warming that is given up', async () => {
     const { cache, files, clock } = await opened(16);

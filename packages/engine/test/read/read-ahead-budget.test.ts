@@ -30,6 +30,9 @@ it.each([
   expect(budget.share(scan, new Array(row.cursors).fill(256 * KIB))).toBe(row.share);
   for (const other of [...others, ...others]) budget.leave(other);
   expect(budget.share(scan, [MIB])).toBe(16 * MIB);
+  const later = holding(budget, 7, 16 * MIB);
+  expect(budget.share(scan, [MIB])).toBe(8 * MIB);
+  later.forEach(budget.leave, budget);
 });
 
 it('cursors that hold little take no part of what a scan may have', () => {
