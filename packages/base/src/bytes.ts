@@ -112,8 +112,8 @@ export function decodeUtf8(bytes: Uint8Array): string {
 
 /** Up to this a loop copies faster than a view and `set`, … */
 const LOOP_BYTES_MAX = 40;
-/** … and faster than `copyWithin`, which is the fastest way of all to copy more, but only works within one array. */
-const LOOP_BYTES_MAX_WITHIN = 8;
+/** … and faster than the calls that need no view: `copyWithin`, and `set` of a whole array. */
+const LOOP_BYTES_MAX_UNVIEWED = 8;
 
 /**
  * Writes `source[start, end)` to `target` from `at`. The two may share memory only if they are the same array, or where
@@ -126,12 +126,13 @@ export function writeBytes(
   start: number,
   end: number,
 ): void {
-  if (source === target && end - start > LOOP_BYTES_MAX_WITHIN) {
+  if (source === target && end - start > LOOP_BYTES_MAX_UNVIEWED) {
     target.copyWithin(at, start, end);
     return;
   }
-  if (end - start > LOOP_BYTES_MAX) {
-    target.set(start === 0 && end === source.length ? source : source.subarray(start, end), at);
+  const isWhole = end - start === source.length;
+  if (end - start > (isWhole ? LOOP_BYTES_MAX_UNVIEWED : LOOP_BYTES_MAX)) {
+    target.set(isWhole ? source : source.subarray(start, end), at);
     return;
   }
   for (let from = start, to = at; from < end; from += 1, to += 1) target[to] = source[from] as number;

@@ -7,7 +7,8 @@
  * - The bytes are those that the writer in TypeScript makes of the same rows.
  */
 import { writeColumn } from './column';
-import { writeHash, writeKeys, writeVarint } from './keys';
+import { hashKeys } from './hashes';
+import { writeKeys, writeVarint } from './keys';
 import { DELETE, KEY_BYTES_MAX, Lane, MERGE } from './lane';
 import { compress } from './lz4';
 import { copyOver, reserve, roomOf } from './memory';
@@ -33,6 +34,7 @@ let kinds: usize = 0;
 let valueLengths: usize = 0;
 let offsets: usize = 0;
 let numbers: usize = 0;
+/** Until the block is encoded: where the key of each hash is, and its length. */
 let halves: usize = 0;
 let columns: usize = 0;
 let columnRoom: usize = 0;
@@ -92,7 +94,7 @@ export function appendRow(lane: Lane, isNewKey: bool): void {
   store<i64>(kinds + 8 * rows, lane.kind);
   store<i64>(valueLengths + 8 * rows, valueLength);
   if (isNewKey) {
-    writeHash(key, keyLength, halves + 8 * hashes);
+    store<u64>(halves + 8 * hashes, ((<u64>keyLength) << 32) | key);
     hashes += 1;
   }
   if (lane.kind == DELETE) deletes += 1;
@@ -103,6 +105,7 @@ export function appendRow(lane: Lane, isNewKey: bool): void {
 
 /** Encodes the rows, at least one, tells of them in {@link facts}, and begins the next block. */
 export function encodeBlock(): void {
+  hashKeys(halves, hashes);
   const length = encodeColumns() - columns;
   const block = values - length;
   memory.copy(block, columns, length);

@@ -1,6 +1,8 @@
 /** What the module exports: `pnpm wasm` compiles it to `src/assembly/module.ts`. */
 
 export { facts } from './block';
+export { shortenMessage } from './crc';
+export { addToFilter } from './hashes';
 export { compress, decompress } from './lz4';
 export {
   begin,

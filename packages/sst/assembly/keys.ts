@@ -1,13 +1,9 @@
-/** Keys: their order, their hash, and the key column of a block, as `src/column/keys.ts` and `hash.ts` of base specify them. */
+/** Keys: their order, and the key column of a block, as `src/column/keys.ts` specifies it. */
 import { writeColumn } from './column';
+import { commonLength } from './memory';
 
 /** Rows that share a bundle prefix. */
 export const BUNDLE_ROWS: usize = 16;
-
-const C1: u32 = 0xcc9e2d51;
-const C2: u32 = 0x1b873593;
-const C3: u32 = 0x85ebca6b;
-const C4: u32 = 0xc2b2ae35;
 
 /** Orders two keys that have their first `known` bytes in common: below 0, 0, above 0. */
 export function compareKeys(
@@ -18,16 +14,8 @@ export function compareKeys(
   known: usize,
 ): i32 {
   const common = min(leftLength, rightLength);
-  let at = known;
-  for (; at + 8 <= common; at += 8) {
-    const a = load<u64>(left + at);
-    const b = load<u64>(right + at);
-    if (a != b) return bswap(a) < bswap(b) ? -1 : 1;
-  }
-  for (; at < common; at += 1) {
-    const order = <i32>load<u8>(left + at) - <i32>load<u8>(right + at);
-    if (order != 0) return order;
-  }
+  const at = known + commonLength(left + known, right + known, common - known);
+  if (at < common) return <i32>load<u8>(left + at) - <i32>load<u8>(right + at);
   return <i32>leftLength - <i32>rightLength;
 }
 
@@ -37,31 +25,6 @@ export function windowOf(key: usize, length: usize, known: usize): u64 {
   if (rest == 0) return 0;
   const word = bswap(load<u64>(key + known));
   return rest >= 8 ? word : word & (~(<u64>0) << (<u64>(64 - 8 * rest)));
-}
-
-/** Returns how many leading bytes two keys have in common, at most `most`. */
-export function commonLength(left: usize, right: usize, most: usize): usize {
-  let length: usize = 0;
-  while (length < most && load<u8>(left + length) == load<u8>(right + length)) length += 1;
-  return length;
-}
-
-/** Writes the two halves of the hash of a key to `to`. */
-export function writeHash(key: usize, length: usize, to: usize): void {
-  let low: u32 = 0x9747b28c;
-  let high: u32 = 0x3c6ef372;
-  let at = key;
-  const end = key + length;
-  for (; at + 4 <= end; at += 4) {
-    const word = load<u32>(at);
-    low = step(low, word * C1, C2);
-    high = step(high, word * C4, C3);
-  }
-  const rest = at == end ? 0 : load<u32>(at) & (~(<u32>0) >> (32 - 8 * <u32>(end - at)));
-  const last = finish(step(low, rest * C1, C2) ^ <u32>length);
-  const upper = finish(step(high, rest * C4, C3) ^ (last * C1) ^ <u32>length);
-  store<u32>(to, finish((last * C3) ^ upper));
-  store<u32>(to + 4, upper);
 }
 
 /**
@@ -130,17 +93,5 @@ function sharedLength(keys: usize, offsets: usize, first: usize, last: usize): u
 function isRepeat(keys: usize, offsets: usize, row: usize): bool {
   const length = lengthAt(offsets, row);
   if (length != lengthAt(offsets, row - 1)) return false;
-  return (
-    compareKeys(keys + offsetAt(offsets, row - 1), length, keys + offsetAt(offsets, row), length, 0) == 0
-  );
-}
-
-function step(lane: u32, word: u32, multiplier: u32): u32 {
-  return rotl(lane ^ (rotl(word, 15) * multiplier), 13) * 5 + 0xe6546b64;
-}
-
-function finish(lane: u32): u32 {
-  let mixed = (lane ^ (lane >> 16)) * C3;
-  mixed = (mixed ^ (mixed >> 13)) * C4;
-  return mixed ^ (mixed >> 16);
+  return commonLength(keys + offsetAt(offsets, row - 1), keys + offsetAt(offsets, row), length) == length;
 }

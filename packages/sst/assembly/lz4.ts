@@ -12,6 +12,7 @@
  * - Copies go in steps of 16 bytes: up to `SLACK_BYTES` behind each buffer are read and written over.
  * - `decompress` trusts nothing: every length is checked before it is used.
  */
+import { commonLength, copyOver } from './memory';
 
 /** Where the table of positions is: 2^12 of them, the first bytes of the memory. */
 const TABLE: usize = 0;
@@ -74,13 +75,13 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
       const literals = at - anchor;
       const token = to++;
       if (literals >= 15) to = writeLength(to, literals - 15);
-      copy(anchor, to, to + literals);
+      copyOver(anchor, to, to + literals);
       to += literals;
       store<u16>(to, <u16>(at - other));
       to += 2;
       const begin = at + MATCH_BYTES_MIN;
-      at = endOfMatch(begin, other + MATCH_BYTES_MIN, endMax);
-      const extra = at - begin;
+      const extra = commonLength(begin, other + MATCH_BYTES_MIN, endMax - begin);
+      at = begin + extra;
       if (extra >= 15) to = writeLength(to, extra - 15);
       store<u8>(token, <u8>((min<usize>(literals, 15) << 4) | min<usize>(extra, 15)));
       anchor = at;
@@ -123,7 +124,7 @@ export function decompress(from: usize, length: usize, to: usize, room: usize): 
       } while (more == 255);
     }
     if (count > end - from || count > toEnd - to) return FAILED;
-    copy(from, to, to + count);
+    copyOver(from, to, to + count);
     from += count;
     to += count;
     if (from == end) break;
@@ -157,25 +158,7 @@ function repeat(to: usize, distance: usize, end: usize): void {
     const ready = min(end, to + period - distance);
     for (; to < ready; to += 1) store<u8>(to, load<u8>(to - distance));
   }
-  if (to < end) copy(to - period, to, end);
-}
-
-/** Copies to `[to, end)` and up to 15 bytes more, always at least 16. */
-function copy(from: usize, to: usize, end: usize): void {
-  do {
-    v128.store(to, v128.load(from));
-    to += 16;
-    from += 16;
-  } while (to < end);
-}
-
-/** Returns where the bytes from `at` on, at most to `end`, differ from those at `other`. */
-function endOfMatch(at: usize, other: usize, end: usize): usize {
-  for (; at < end; at += 8, other += 8) {
-    const difference = load<u64>(at) ^ load<u64>(other);
-    if (difference != 0) return min(end, at + <usize>(ctz(difference) >> 3));
-  }
-  return end;
+  if (to < end) copyOver(to - period, to, end);
 }
 
 function writeLength(to: usize, rest: usize): usize {

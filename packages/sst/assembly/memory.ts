@@ -46,3 +46,12 @@ export function copyOver(from: usize, to: usize, end: usize): void {
     from += 16;
   } while (to < end);
 }
+
+/** Returns how many leading bytes two places have in common, at most `most`. Reads up to 15 bytes more. */
+export function commonLength(left: usize, right: usize, most: usize): usize {
+  for (let at: usize = 0; at < most; at += 16) {
+    const differing = i8x16.bitmask(i8x16.eq(v128.load(left + at), v128.load(right + at))) ^ 0xffff;
+    if (differing != 0) return min(most, at + <usize>ctz(differing));
+  }
+  return most;
+}

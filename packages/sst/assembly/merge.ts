@@ -10,10 +10,10 @@
  * - What `run` returns for is not passed yet: it is looked at again by the next call, unless it is a row that was told.
  */
 import { appendRow, beginBlocks, encodeBlock, facts, isFullFor, rows } from './block';
-import { commonLength, compareKeys, windowOf } from './keys';
+import { compareKeys, windowOf } from './keys';
 import { clipRows, DELETE, KEY_BYTES_MAX, Lane, MERGE, newLane, nextRow, openBlock, roomFor } from './lane';
 import { decompress } from './lz4';
-import { copyOver, releaseAll, reserve, roomOf } from './memory';
+import { commonLength, copyOver, releaseAll, reserve, roomOf } from './memory';
 
 /** What `run` returns: see `src/merge/block-merge.ts`. */
 const END: i32 = 0;
@@ -268,15 +268,18 @@ function build(): void {
   isBuilt = true;
 }
 
-/** Plays the path of a lane that moved. */
+/** Plays the path of a lane that moved. Who wins cannot be foreseen, so that is calculated: a branch would be mistaken every other time. */
 function play(index: i32): void {
   let best = index;
+  let window = laneAt(index).window;
   for (let node = (laneCount + index) >> 1; node > 0; node >>= 1) {
     const keeper = load<i32>(tree + 4 * node);
-    if (isBefore(keeper, best)) {
-      store<i32>(tree + 4 * node, best);
-      best = keeper;
-    }
+    const other = laneAt(keeper).window;
+    const wins = other == window ? isBefore(keeper, best) : other < window;
+    const change = (keeper ^ best) & -(<i32>wins);
+    store<i32>(tree + 4 * node, keeper ^ change);
+    best ^= change;
+    window = min(window, other);
   }
   store<i32>(tree, best);
 }

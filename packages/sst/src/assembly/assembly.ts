@@ -10,6 +10,8 @@ import { MODULE } from './module.ts';
 export interface AssemblyFunctions {
   compress(from: number, length: number, to: number): number;
   decompress(from: number, length: number, to: number, room: number): number;
+  shortenMessage(from: number, length: number, seed: number): number;
+  addToFilter(filter: number, lines: number, pairs: number, count: number): void;
   begin(
     lanes: number,
     blockBytes: number,

@@ -15,10 +15,10 @@ export interface Codec {
   readonly id: number;
   /** How many bytes one stored byte can become at most: bounds what a stored block may claim. */
   readonly expansionMax: number;
-  /** Returns the compressed bytes; the result may be a view of memory that the next call uses again. */
+  /** Returns the compressed bytes; the result may be a view of memory that the next call, checksum or filter uses again. */
   compress(raw: Uint8Array): Uint8Array;
   /**
-   * Returns `rawBytes` bytes in memory of their own; if they are `passing`, the next call may use it again. Throws if `stored` does
+   * Returns `rawBytes` bytes in memory of their own; if they are `passing`, it may be used again in the same way. Throws if `stored` does
    * not decompress to exactly those.
    */
   decompress(stored: Uint8Array, rawBytes: number, passing?: boolean): Uint8Array;

@@ -5,23 +5,14 @@
  *
  * Files hold the bare block; its raw size is known from the index.
  */
-import { type AssemblyFunctions, newAssembly } from '../assembly/assembly.ts';
+import { type Scratch, scratchOf } from '../assembly/scratch.ts';
 import type { Codec } from './codec.ts';
 import { lz4Compress } from './lz4-compress.ts';
 import { lz4Decompress } from './lz4-decompress.ts';
 
-/** An instance of the module and its memory. */
-interface Workshop {
-  readonly functions: AssemblyFunctions;
-  readonly bytes: Uint8Array;
-}
-
 const INPUT_START = 16 * 1024;
 /** What is read and written over behind a buffer. */
 const SLACK_BYTES = 32;
-/** What a block of the usual size needs, and the largest memory that is kept for the next one. */
-const MEMORY_BYTES_MIN = 256 * 1024;
-const MEMORY_BYTES_KEPT = 4 * 1024 * 1024;
 /** A run is at best 255 bytes per length byte. */
 const EXPANSION_MAX = 256;
 
@@ -41,34 +32,23 @@ export const lz4Assembly: Codec | undefined = createAssembly();
 export const lz4: Codec = lz4Assembly ?? lz4Portable;
 
 function createAssembly(): Codec | undefined {
-  const first = newWorkshop(MEMORY_BYTES_MIN);
-  if (first === undefined) return undefined;
-  let kept = first;
-  /** Returns a memory with room for an input and an output; a large one is given back once it was used. */
-  const workshopFor = (inputBytes: number, outputBytes: number): Workshop | undefined => {
-    const needed = INPUT_START + inputBytes + outputBytes + 2 * SLACK_BYTES;
-    if (needed <= kept.bytes.length) return kept;
-    const isKept = needed <= MEMORY_BYTES_KEPT;
-    const made = newWorkshop(isKept ? 2 ** Math.ceil(Math.log2(needed)) : needed);
-    if (isKept) kept = made ?? kept;
-    return made;
-  };
+  if (scratchFor(0, 0) === undefined) return undefined;
   return {
     name: 'lz4',
     id: 1,
     expansionMax: EXPANSION_MAX,
     compress(raw) {
-      const workshop = workshopFor(raw.length, raw.length + Math.floor(raw.length / 255) + 16);
-      if (workshop === undefined) return lz4Compress(raw);
-      const { functions, bytes } = workshop;
+      const scratch = scratchFor(raw.length, raw.length + Math.floor(raw.length / 255) + 16);
+      if (scratch === undefined) return lz4Compress(raw);
+      const { functions, bytes } = scratch;
       const target = INPUT_START + raw.length + SLACK_BYTES;
       bytes.set(raw, INPUT_START);
       return bytes.subarray(target, target + functions.compress(INPUT_START, raw.length, target));
     },
     decompress(stored, rawBytes, passing = false) {
-      const workshop = workshopFor(stored.length, rawBytes);
-      if (workshop === undefined) return lz4Decompress(stored, rawBytes);
-      const { functions, bytes } = workshop;
+      const scratch = scratchFor(stored.length, rawBytes);
+      if (scratch === undefined) return lz4Decompress(stored, rawBytes);
+      const { functions, bytes } = scratch;
       const target = INPUT_START + stored.length + SLACK_BYTES;
       bytes.set(stored, INPUT_START);
       // What fails returns 2^32 - 1, which JavaScript sees as -1.
@@ -79,7 +59,6 @@ function createAssembly(): Codec | undefined {
   };
 }
 
-function newWorkshop(bytes: number): Workshop | undefined {
-  const made = newAssembly(bytes);
-  return made && { functions: made.functions, bytes: new Uint8Array(made.memory.buffer) };
+function scratchFor(inputBytes: number, outputBytes: number): Scratch | undefined {
+  return scratchOf(INPUT_START + inputBytes + outputBytes + 2 * SLACK_BYTES);
 }

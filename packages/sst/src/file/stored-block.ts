@@ -14,12 +14,13 @@
  * - A payload is compressed only if that saves an eighth: reading raw bytes is cheaper than inflating them.
  * - Nothing is decompressed before the checksum matched.
  */
-import { ClorthoError, checksum } from '@clortho/base';
+import { ClorthoError } from '@clortho/base';
 import type { Codec } from '../codec/codec.ts';
 import { none } from '../codec/none.ts';
 import { codecById } from '../codec/registry.ts';
 import { readUint32, writeUint32 } from '../column/integers.ts';
 import { corruptFile, type Section } from '../section.ts';
+import { blockChecksum } from './block-checksum.ts';
 
 /** The bytes that the envelope adds to a payload. */
 export const ENVELOPE_BYTES = 5;
@@ -76,7 +77,7 @@ export function checkStoredBlock(stored: Uint8Array, offset: number, origin: Blo
 
 /**
  * Returns the section of `rawBytes` bytes that a stored block holds; its bytes are a view of `stored` if they are not
- * compressed. Those of a `passing` one are gone once another block is decoded.
+ * compressed. Those of a `passing` one are gone once another block is checked or written.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT` if the block is damaged or not the one at `offset` of this file;
  *   `CLORTHO_UNSUPPORTED` if its codec is not available.
@@ -113,5 +114,5 @@ function checkOf(stored: Uint8Array, salt: number, offset: number): number {
   const low = offset >>> 0;
   const high = Math.floor(offset / 0x1_0000_0000);
   const covered = stored.subarray(0, stored.length - ENVELOPE_BYTES + 1);
-  return (checksum(covered) ^ salt ^ (low + high)) >>> 0;
+  return (blockChecksum(covered) ^ salt ^ (low + high)) >>> 0;
 }

@@ -11,6 +11,7 @@
  * - At most 2^21 lines (64 MiB), so that the product above is exact in a double.
  */
 import { ClorthoError } from '@clortho/base';
+import { SCRATCH_BYTES_KEPT, type Scratch, scratchOf } from '../assembly/scratch.ts';
 import { corruptSection, type Section } from '../section.ts';
 import type { ByteSink } from '../sink.ts';
 import type { Filter, FilterFamily } from './filter.ts';
@@ -23,6 +24,9 @@ const LINE_BYTES = 32;
 const LINES_MAX = 2 ** 21;
 const BITS_PER_KEY = 12;
 const UINT32_END = 0x1_0000_0000;
+const HASH_BYTES = 8;
+/** So many hashes are handed to WebAssembly at a time. */
+const HANDED_HASHES = 4096;
 
 const SALT_0 = 0x47b6137b;
 const SALT_1 = 0x44974d91;
@@ -90,13 +94,33 @@ class SplitBlockBloom implements Filter {
 function encode(sink: ByteSink, { count, halves }: HashPairs, lines: number): void {
   sink.byte(SPLIT_BLOCK_BLOOM_ID);
   const start = sink.reserve(lines * LINE_BYTES);
-  const { buffer, byteOffset, length } = sink.bytes.subarray(start, sink.offset).fill(0);
+  const filter = sink.bytes.subarray(start, sink.offset);
+  const needed = filter.length + HANDED_HASHES * HASH_BYTES;
+  const scratch = needed <= SCRATCH_BYTES_KEPT ? scratchOf(needed) : undefined;
+  if (scratch !== undefined) {
+    filter.set(
+      filterIn(scratch, lines, new Uint8Array(halves.buffer, halves.byteOffset, count * HASH_BYTES)),
+    );
+    return;
+  }
+  const { buffer, byteOffset, length } = filter.fill(0);
   // Signed: small integers to the engine, which makes no objects of them.
   addAll(
     new DataView(buffer, byteOffset, length),
     lines,
     new Int32Array(halves.buffer, halves.byteOffset, 2 * count),
   );
+}
+
+/** Returns the lines as WebAssembly makes them, four words at a time: a view of its memory. */
+function filterIn({ functions, bytes }: Scratch, lines: number, hashes: Uint8Array): Uint8Array {
+  const filter = bytes.subarray(0, lines * LINE_BYTES).fill(0);
+  for (let at = 0; at < hashes.length; at += HANDED_HASHES * HASH_BYTES) {
+    const some = hashes.subarray(at, at + HANDED_HASHES * HASH_BYTES);
+    bytes.set(some, filter.length);
+    functions.addToFilter(0, lines, filter.length, some.length / HASH_BYTES);
+  }
+  return filter;
 }
 
 /** By itself: V8 compiles a loop while it runs, and again for every statement behind it that has not run yet. */
