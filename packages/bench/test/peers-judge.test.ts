@@ -97,3 +97,9 @@ test('the table of bars says what was missed', () => {
   expect(text).toMatch(/get hot, async, 64 callers +lmdb +2\.00 × +at least 1\.4 × +ok/);
   expect(text).toMatch(/space after +classic-level +1\.50 × +at most 1\.2 × +MISSED/);
 });
+
+test('it has the bars of a workload that a store is missing in, and none of one that was not run', () => {
+  const text = alignedText(barTable(results));
+  expect(text).toMatch(/get hot, async, 64 callers +slatedb .* not measured/);
+  expect(text).not.toMatch(/YCSB/);
+});

@@ -4,14 +4,12 @@
  *     load, nothing compacts │ at rest: the same small work        │ compacting: until nothing is under way
  *                            │ ▁▁▁▁▁▁▁▁▁▁▁▁▁ delays of the loop    │ ▁▂▁▁▃▁▁▂▁ delays of the loop
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { randomBelow, seededRandom, systemClock } from '@clortho/base';
 import { open, type Store } from '@clortho/engine';
 import { keyOf, valueOf } from '../workload/rows.ts';
 import { beSubject } from '../workload/subject.ts';
+import { withTemporaryFolder } from '../workload/temporary-folder.ts';
 
 /** What is loaded. */
 export interface LoopSetup {
@@ -46,8 +44,7 @@ const READS_PER_WRITE = 10;
 await beSubject(async (setup) => ({
   async round(): Promise<LoopRound> {
     const { seed, rows } = setup as LoopSetup;
-    const folder = mkdtempSync(join(tmpdir(), 'clortho-bench-'));
-    try {
+    return withTemporaryFolder(async (folder) => {
       const random = seededRandom(seed);
       const idle = await open(`file:${folder}`, { compaction: 'manual' });
       for (let row = 0; row < rows; row += ROWS_PER_BATCH) {
@@ -67,9 +64,7 @@ await beSubject(async (setup) => ({
       const { jobs, bytesWritten } = (await store.stats()).compaction;
       await store.close();
       return { atRest, compacting, jobs, bytesMerged: bytesWritten };
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+    });
   },
   end: async () => undefined,
 }));

@@ -5,14 +5,13 @@
  *     kernels      ▄       ▄   ▄   ▄        each in a process of its own; they take turns, so that a slow moment of the
  *     merge          ▄       ▄   ▄   ▄      machine hits them alike, and each round is compared with its neighbour
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { MergeTarget } from '@clortho/compaction';
 import type { Figure } from '../report/figure.ts';
 import type { Progress } from '../report/progress.ts';
 import { median } from '../workload/statistics.ts';
 import { type Subject, startSubject } from '../workload/subject.ts';
+import { withTemporaryFolder } from '../workload/temporary-folder.ts';
 import type { KernelCodec } from './bare-kernel.ts';
 import { inputPath, writeInputs } from './input-files.ts';
 import type { KernelRound, KernelSetup } from './kernel-process.ts';
@@ -35,8 +34,7 @@ export async function mergeRate(
   rounds: number,
   progress: Progress,
 ): Promise<Figure[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'clortho-bench-'));
-  try {
+  return withTemporaryFolder(async (folder) => {
     const inputs = writeInputs(folder, rows, codec);
     const kernelSetup: KernelSetup = { ...rows, codec };
     const startKernel = (setup: KernelSetup): Promise<Subject<KernelRound>> =>
@@ -88,9 +86,7 @@ export async function mergeRate(
       share('… of the bare kernel', workers, kernels),
       ...merges.flatMap(({ target, done }) => figuresOf(target, codec, done, kernels, formats)),
     ];
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  });
 }
 
 function figuresOf(

@@ -1,31 +1,40 @@
-/**
- * `pnpm bench`: Clortho beside other stores, in one run. `pnpm bench:install` fetches the others first.
- *
- *     --entries N      1,000,000 by default        --only A,B     some workloads or groups
- *     --seconds S      of a round, 1.5             --peers A,B    some stores; Clortho always; kernels (`peers.ts`) only by name
- *     --seed S         what rows are drawn from    --profile DIR  processor profiles of Clortho's processes
- *     --out DIR        where the page goes; docs/bench by default, if all was run
- *     --check          write nothing, exit with 1 if a bar is missed or a store left out: `pnpm bench:check`
- *     --from FILE      judge an earlier run, the JSON of a page, and run nothing
- */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/** `pnpm bench`: Clortho beside other stores, in one run. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { systemClock } from '@clortho/base';
+import { givenOptions, orRefuse, refuse } from '../report/command-line.ts';
 import { machineKind } from '../report/machine.ts';
 import { progressLines } from '../report/progress.ts';
+import { withTemporaryFolder } from '../workload/temporary-folder.ts';
 import { judge, missed } from './judge.ts';
 import { renderJson, renderPage, renderPicture } from './page.ts';
-import { NOT_ASKED, presentPeers } from './peers.ts';
+import { NOT_ASKED, PEERS, peerNamed, presentPeers } from './peers.ts';
 import type { Results } from './results.ts';
 import { chosen, compare } from './schedule.ts';
 import { alignedText, barTable, cloudTable, cpuTable, medianTable } from './table.ts';
+import { GROUPS } from './workloads.ts';
 
 const PAGES = fileURLToPath(new URL('../../../../docs/bench/', import.meta.url));
 
-const { values: options } = parseArgs({
+const USAGE = `pnpm bench: Clortho beside other stores, in one run. pnpm bench:install fetches the others first.
+
+  --entries N    1,000,000 by default
+  --seconds S    of a round, 1.5
+  --seed S       what rows are drawn from
+  --only A,B     some workloads or groups
+  --peers A,B    some stores; Clortho always, kernels only by name
+  --profile DIR  processor profiles of Clortho's processes
+  --out DIR      where the page goes; docs/bench by default, if all was run
+  --check        write nothing, exit with 1 if a bar is missed or a store left out: pnpm bench:check
+  --from FILE    judge an earlier run, the JSON of a page, and run nothing
+
+stores: ${namesOf(PEERS.filter(({ isKernel }) => !isKernel))}
+kernels: ${namesOf(PEERS.filter(({ isKernel }) => isKernel))}
+groups and their workloads:
+${GROUPS.map(({ name, workloads }) => `  ${name.padEnd(13)}  ${namesOf(workloads)}`).join('\n')}`;
+
+const options = givenOptions(USAGE, {
   options: {
     entries: { type: 'string', default: '1000000' },
     seconds: { type: 'string', default: '1.5' },
@@ -39,8 +48,7 @@ const { values: options } = parseArgs({
   },
 });
 
-const results =
-  options.from === undefined ? await run() : (JSON.parse(readFileSync(options.from, 'utf8')) as Results);
+const results = options.from === undefined ? await run() : earlierRun(options.from);
 print(results);
 if (options.check) process.exitCode = isHeld(results) ? 0 : 1;
 else if (options.from === undefined) write(results);
@@ -50,17 +58,18 @@ async function run(): Promise<Results> {
   const seed = positive('seed', options.seed);
   const seconds = positive('seconds', options.seconds);
   const only = options.only?.split(',');
-  chosen(only);
-  const { peers, skipped } = await presentPeers(options.peers?.split(','));
+  const names = options.peers?.split(',');
+  orRefuse(() => chosen(only));
+  orRefuse(() => names?.map(peerNamed));
+  const { peers, skipped } = await presentPeers(names);
   for (const { peer, why } of skipped) process.stderr.write(`left out: ${peer}, ${why}\n`);
-  const folder = mkdtempSync(join(tmpdir(), 'clortho-peers-'));
-  try {
-    const plan = { entries, seed, seconds, only, profile: options.profile };
-    const found = await compare(plan, peers, folder, progressLines());
-    return { entries, seed, lines: found.lines, skipped: [...skipped, ...found.skipped] };
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  const plan = { entries, seed, seconds, only, profile: options.profile };
+  const found = await withTemporaryFolder((folder) => compare(plan, peers, folder, progressLines()));
+  return { entries, seed, lines: found.lines, skipped: [...skipped, ...found.skipped] };
+}
+
+function earlierRun(path: string): Results {
+  return orRefuse(() => JSON.parse(readFileSync(path, 'utf8')) as Results);
 }
 
 /** A store that was left out is as bad as a missed bar: what it would have been judged by is not known. */
@@ -99,6 +108,9 @@ function write(found: Results): void {
 function positive(name: string, text: string): number {
   const value = Number(text);
   if (Number.isFinite(value) && value > 0) return value;
-  process.stderr.write(`--${name} is a number above zero: ${text}\n`);
-  return process.exit(2);
+  return refuse(`--${name} is a number above zero: ${text}`);
+}
+
+function namesOf(all: readonly { readonly name: string }[]): string {
+  return all.map(({ name }) => name).join(', ');
 }

@@ -86,9 +86,12 @@ export function cloudTable({ lines }: Results): Table {
   return { headings, rows };
 }
 
-/** Returns the bars and what became of them. */
+/** Returns the bars of the workloads that were run, and what became of them. */
 export function barTable(results: Results): Table {
-  return { headings: ['workload', 'against', 'measured', 'bar', ''], rows: judge(results).map(barCells) };
+  const run = judge(results).filter(({ bar }) =>
+    results.lines.some(({ workload }) => workload === bar.workload),
+  );
+  return { headings: ['workload', 'against', 'measured', 'bar', ''], rows: run.map(barCells) };
 }
 
 /** Returns a table as aligned lines. */

@@ -1,16 +1,13 @@
 /**
  * The command line that all benchmarks share.
  *
- *     --seed S   what the rows are drawn from, default 1      --json    the report as JSON, nothing else
- *     --rows N   a shorter run                                --write   the page of docs/bench, too
- *
  * Exits with 1 if a bar is missed. A run with fewer rows, or shorter, is judged only by what holds at any size.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { systemClock } from '@clortho/base';
+import { givenOptions, refuse } from './command-line.ts';
 import { verdictOf } from './figure.ts';
 import { machineKind } from './machine.ts';
 import { type Progress, progressLines } from './progress.ts';
@@ -42,7 +39,7 @@ const PAGES = fileURLToPath(new URL('../../../../docs/bench/', import.meta.url))
 
 /** Runs a benchmark as the command line asks, and sets the exit code. */
 export async function runBench<S extends Sizes>(bench: Bench<S>): Promise<void> {
-  const { seed, sizes, isJson, isWritten } = commandLine(bench.sizes);
+  const { seed, sizes, isJson, isWritten } = commandLine(bench.sizes, usageOf(bench));
   const given = Object.entries(sizes).filter(([name, size]) => size !== bench.sizes[name]);
   const findings = await bench.run({ seed, sizes, progress: progressLines() });
   const report: Report = {
@@ -61,21 +58,32 @@ export async function runBench<S extends Sizes>(bench: Bench<S>): Promise<void> 
   process.exitCode = missedBars(report) === 0 ? 0 : 1;
 }
 
+function usageOf<S extends Sizes>({ name, title, sizes }: Bench<S>): string {
+  const line = (option: string, meaning: string): string => `  --${option.padEnd(12)} ${meaning}`;
+  return [
+    `pnpm bench:${name}: ${title}\n`,
+    ...Object.entries(sizes).map(([size, full]) => line(`${size} N`, `${full}; less makes a short run`)),
+    line('seed S', 'what the rows are drawn from, 1'),
+    line('json', 'the report as JSON, nothing else'),
+    line('write', 'the page of docs/bench, too'),
+  ].join('\n');
+}
+
 function commandLine<S extends Sizes>(
   defaults: S,
+  usage: string,
 ): { seed: number; sizes: S; isJson: boolean; isWritten: boolean } {
   const numbers = Object.fromEntries(
     Object.keys({ seed: 1, ...defaults }).map((name) => [name, { type: 'string' as const }]),
   );
-  const { values } = parseArgs({
+  const values = givenOptions(usage, {
     options: { json: { type: 'boolean' }, write: { type: 'boolean' }, ...numbers },
   });
   const numberOf = (name: string, byDefault: number): number => {
     const text = values[name as keyof typeof values];
     const value = text === undefined ? byDefault : Number(text);
     if (Number.isFinite(value) && value >= 0) return value;
-    process.stderr.write(`--${name} is a number of zero or more: ${text}\n`);
-    return process.exit(2);
+    return refuse(`--${name} is a number of zero or more: ${text}`);
   };
   return {
     seed: numberOf('seed', 1),

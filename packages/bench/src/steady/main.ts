@@ -4,9 +4,7 @@
  *     --minutes M    how long, 10 by default; the maximum is measured before, for as long as a thirtieth of that
  *     --rows N       keys, 200,000 by default
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+
 import { createHistogram, type RecordableHistogram } from 'node:perf_hooks';
 import { systemClock } from '@clortho/base';
 import { open, type Store } from '@clortho/engine';
@@ -15,6 +13,7 @@ import { lineChart } from '../report/line-chart.ts';
 import type { Progress } from '../report/progress.ts';
 import { runBench } from '../report/run-bench.ts';
 import { median } from '../workload/statistics.ts';
+import { withTemporaryFolder } from '../workload/temporary-folder.ts';
 import { BATCH_ROWS, LOG, mixedWrites } from './mixed-writes.ts';
 import { type Sample, Sampler } from './sampler.ts';
 import { WRITERS, writeFor } from './writers.ts';
@@ -43,8 +42,7 @@ await runBench({
   title: 'A store under load, measured',
   sizes: { minutes: 10, rows: 200_000 },
   async run({ seed, sizes, progress }) {
-    const folder = mkdtempSync(join(tmpdir(), 'clortho-bench-'));
-    try {
+    return withTemporaryFolder(async (folder) => {
       const steady = await measure(folder, { seed, ...sizes }, progress);
       const figures = figuresOf(steady);
       return {
@@ -52,9 +50,7 @@ await runBench({
         sections: [{ title: `${sizes.minutes} minutes`, figures }],
         pictures: [pictureOf(steady, sizes.minutes)],
       };
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+    });
   },
 });
 

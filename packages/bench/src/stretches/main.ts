@@ -3,9 +3,7 @@
  *
  *     --rows N   of the store that is read, 300,000 by default        --rounds N   of each call, 5
  */
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+
 import { seededRandom, systemClock } from '@clortho/base';
 import { open, type Store } from '@clortho/engine';
 import { measured } from '../peers/run/sample.ts';
@@ -13,6 +11,7 @@ import type { Figure } from '../report/figure.ts';
 import { runBench } from '../report/run-bench.ts';
 import { keyOf } from '../workload/rows.ts';
 import { median } from '../workload/statistics.ts';
+import { withTemporaryFolder } from '../workload/temporary-folder.ts';
 import { CALLS, type Call, Draw, type Rows } from './calls.ts';
 
 const STRETCH_MS_MOST = 10;
@@ -58,8 +57,7 @@ interface Round {
 }
 
 async function roundOf(call: Call, draw: Draw, count: number): Promise<Round> {
-  const folder = await mkdtemp(join(tmpdir(), 'clortho-stretches-'));
-  try {
+  return withTemporaryFolder(async (folder) => {
     const store = await storeWith(`file:${folder}`, call.rows, draw, count);
     const begin = await call.prepare(store, draw);
     await systemClock.sleep(REST_MS);
@@ -69,9 +67,7 @@ async function roundOf(call: Call, draw: Draw, count: number): Promise<Round> {
     const { stallMs } = await measured(() => ended.then(() => 1));
     await store.close();
     return { callMs, stretchMs: stallMs };
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  });
 }
 
 async function storeWith(url: string, rows: Rows, draw: Draw, count: number): Promise<Store> {

@@ -1,0 +1,45 @@
+/** The benchmarks as commands: asked for help, mistyped, interrupted. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { withTemporaryFolder } from '../src/workload/temporary-folder.ts';
+
+const ENDLESS_RUN = `
+  import { withTemporaryFolder } from '${new URL('../dist/workload/temporary-folder.js', import.meta.url).href}';
+  await withTemporaryFolder(() => new Promise(() => setInterval(() => console.error('running'), 10)));`;
+
+const mainOf = (name: string): string => fileURLToPath(new URL(`../dist/${name}/main.js`, import.meta.url));
+const run = (name: string, ...words: string[]) =>
+  spawnSync(process.execPath, [mainOf(name), ...words], { encoding: 'utf8' });
+
+test.each([
+  ['peers', /--only.*classic-level.*ycsb-b/s],
+  ['steady', /--minutes N +10/],
+])('the help of %s names what can be chosen', (name, wanted) => {
+  expect(run(name, '--help')).toMatchObject({ status: 0, stdout: expect.stringMatching(wanted) });
+});
+
+test.each([
+  ['peers', ['--typo']],
+  ['peers', ['--only', 'typo']],
+  ['peers', ['--peers', 'typo']],
+  ['peers', ['--from', 'typo']],
+  ['steady', ['--rows', 'typo']],
+])('%s %j is refused in one line', (name, words) => {
+  const stderr = expect.stringMatching(/^.*typo.*\(see --help\)\n$/);
+  expect(run(name, ...words)).toMatchObject({ status: 2, stderr });
+});
+
+test('a run that is interrupted leaves no folder behind', () =>
+  withTemporaryFolder(async (folder) => {
+    const env = { ...process.env, TMPDIR: folder };
+    const child = spawn(process.execPath, ['--input-type=module', '-e', ENDLESS_RUN], { env });
+    const exited = once(child, 'exit');
+    await once(child.stderr, 'data');
+    const during = readdirSync(folder);
+    child.kill('SIGINT');
+    expect(await exited).toEqual([null, 'SIGINT']);
+    expect([during.length, readdirSync(folder)]).toEqual([1, []]);
+  }));
