@@ -8,7 +8,7 @@ import { Draw, seedOf } from '../fuzz/draw.ts';
 import { withBitFlipped } from '../fuzz/edit/damage.ts';
 import { addFigures, noFigures } from '../fuzz/figures.ts';
 import { trialOf } from '../fuzz/fuzz-case.ts';
-import { entryFields } from '../fuzz/layout/entries.ts';
+import { ENTRY_COLUMNS, entryFields } from '../fuzz/layout/entries.ts';
 import { settle } from '../fuzz/layout/file-parts.ts';
 import { withFields } from '../fuzz/layout/part.ts';
 import { blockFields } from '../fuzz/layout/rows.ts';
@@ -102,6 +102,20 @@ describe('a damaged or hostile file', { timeout: 120_000 }, () => {
 
   it('gets no more scratch memory than was checked against the bound (case 11979 of seed 1)', () => {
     expect(scratchNumbers(SCRATCH.kinds, 100_000)).toHaveLength(100_000);
+  });
+
+  it('has no block read whose index hides the newest versions of its last key (case 159570 of seed 61)', () => {
+    const [ant, bee] = rows as [Row, Row];
+    const { bytes } = encodeSst([ant, { ...bee, timestamp: 9 }, bee], { codec: 'none', blockBytes: 50 });
+    const { parts } = baseFile('versions', bytes, false);
+    const greatest = ENTRY_COLUMNS.indexOf('greatest timestamps');
+    expect(parts.blocks.map(({ entry }) => entry.facts[greatest])).toEqual([9, 7]);
+    const blocks = parts.blocks.map((block) => ({
+      ...block,
+      entry: { ...block.entry, facts: block.entry.facts.with(greatest, 7) },
+    }));
+    const lying = Sst.openBytes(seal(settle({ ...parts, blocks })).bytes);
+    expect(() => lying.cursor().seekFirst()).toThrow('timestamps are not those of the index');
   });
 
   it('claims no more blocks than their offsets may take', () => {

@@ -8,7 +8,7 @@ import { keyStartAt } from '../column/keys.ts';
 import { corruptSection, type Section } from '../section.ts';
 
 /**
- * Checks number of rows, first row, and that the last row comes before the next block.
+ * Checks number of rows, first row, that the last row comes before the next block, and that a search for its key would not pass over this one.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT`.
  */
@@ -24,6 +24,9 @@ export function checkPlace(block: Block, index: BlockIndex, ordinal: number, sec
   const follower = index.partitionOf(next);
   if (compareWithEntry(block, rows - 1, follower, next - follower.firstBlock) >= 0) {
     throw corruptSection(section, 'rows reach into the next block');
+  }
+  if (index.isBelow(ordinal, block.keyBytes.subarray(block.keyStartAt(rows - 1), block.keyStartAt(rows)))) {
+    throw corruptSection(section, 'timestamps are not those of the index');
   }
 }
 
