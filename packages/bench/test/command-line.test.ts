@@ -1,7 +1,8 @@
 /** The benchmarks as commands: asked for help, mistyped, interrupted. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { withTemporaryFolder } from '../src/workload/temporary-folder.ts';
@@ -31,6 +32,14 @@ test.each([
   const stderr = expect.stringMatching(/^.*typo.*\(see --help\)\n$/);
   expect(run(name, ...words)).toMatchObject({ status: 2, stderr });
 });
+
+test.each(['null', '{}', '{"lines":[],"skipped":[]}'])('%s is no earlier run that could pass', (json) =>
+  withTemporaryFolder(async (folder) => {
+    const path = join(folder, 'run.json');
+    writeFileSync(path, json);
+    expect(run('peers', '--check', '--from', path).status).toBe(2);
+  }),
+);
 
 test('a run that is interrupted leaves no folder behind', () =>
   withTemporaryFolder(async (folder) => {

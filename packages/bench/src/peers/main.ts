@@ -69,7 +69,9 @@ async function run(): Promise<Results> {
 }
 
 function earlierRun(path: string): Results {
-  return orRefuse(() => JSON.parse(readFileSync(path, 'utf8')) as Results);
+  const found = orRefuse(() => JSON.parse(readFileSync(path, 'utf8')) as Results | null);
+  if (Array.isArray(found?.lines) && found.lines.length > 0 && Array.isArray(found.skipped)) return found;
+  return refuse(`--from is the JSON of a run: ${path}`);
 }
 
 /** A store that was left out is as bad as a missed bar: what it would have been judged by is not known. */
