@@ -17,7 +17,7 @@ import { ClorthoError, unfilledMemory } from '@clortho/base';
 const INLINE_BYTES_MAX = 256 * 1024;
 
 /** A large file is flushed in parts of this size: on a journaling file system, whoever flushes a small one meanwhile waits for it. */
-const FLUSH_BYTES_MAX = 4 * 1024 * 1024;
+const FLUSH_BYTES_MAX = 1024 * 1024;
 
 /** The system takes no more than 2 GiB in one call. */
 const PART_BYTES_MAX = 2 ** 30;

@@ -10,7 +10,7 @@ import { writeDurably } from '../../src/file/file-bytes.ts';
 import { OpenFiles } from '../../src/file/open-files.ts';
 import { temporaryDirectory } from '../fixture.ts';
 
-const PART = 4 * 1024 * 1024;
+const PART = 1024 * 1024;
 
 test.each([
   [0, [0]],
