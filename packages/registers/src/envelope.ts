@@ -51,6 +51,12 @@ export function encodeEnvelope({ key, version, value }: Register): Uint8Array {
  *   `CLORTHO_UNSUPPORTED` for an intact one of another format.
  */
 export function decodeEnvelope(key: string, bytes: Uint8Array): Register {
+  const { version, value } = viewEnvelope(key, bytes);
+  return { key, version, value: new Uint8Array(value) };
+}
+
+/** As {@link decodeEnvelope}, but the value is a view of `bytes`. */
+export function viewEnvelope(key: string, bytes: Uint8Array): Register {
   const end = bytes.length - CHECKSUM_BYTES;
   if (end < HEADER_BYTES + 1 || MAGIC.some((byte, index) => bytes[index] !== byte)) {
     throw corrupt('no register is stored here', key, bytes);
@@ -68,7 +74,7 @@ export function decodeEnvelope(key: string, bytes: Uint8Array): Register {
   const cursor: Cursor = { bytes, offset: HEADER_BYTES };
   const version = decodeVarint(cursor);
   if (version === 0 || cursor.offset > end) throw corrupt('register version is impossible', key, bytes);
-  return { key, version, value: new Uint8Array(bytes.subarray(cursor.offset, end)) };
+  return { key, version, value: bytes.subarray(cursor.offset, end) };
 }
 
 function envelopeChecksum(key: string, bytes: Uint8Array): number {

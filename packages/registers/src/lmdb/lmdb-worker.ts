@@ -14,6 +14,7 @@ import { checkMarker, closeDatabase, type Database, openDatabase } from './datab
 import { beforeExit } from './exit-guard.ts';
 import {
   encodeFailure,
+  freeLarge,
   GROUP_BEGUN,
   moveGroup,
   type NumberedRequest,
@@ -48,8 +49,11 @@ async function serve(port: MessagePort, { path, groupState, exitWords }: ThreadS
         return readRegisters(database, request.keys);
       case 'page':
         return readPage(database, request.prefix, request.after);
-      case 'swap':
-        return swapGroup(database, request.swaps, () => moveGroup(groupState, GROUP_BEGUN));
+      case 'swap': {
+        const outcomes = swapGroup(database, request.swaps, () => moveGroup(groupState, GROUP_BEGUN));
+        freeLarge(request.swaps.flat().map(({ value }) => value));
+        return outcomes;
+      }
       case 'close':
         await closeDatabase(database);
         port.close(); // Ends the thread, which is the answer.

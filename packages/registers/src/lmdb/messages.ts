@@ -13,7 +13,7 @@
  * Invariants:
  * - The word leaves `waiting` once per group, by compare-and-exchange.
  */
-import { ClorthoError, type ErrorCode, isClorthoError } from '@clortho/base';
+import { ClorthoError, type ErrorCode, freeMemory, isClorthoError } from '@clortho/base';
 import type { Register, RegisterChange, SwapResult } from '../register-store.ts';
 
 /** Larger values are copied once and given away: structured cloning copies them several times. */
@@ -33,6 +33,14 @@ export function parcelOf(request: ThreadRequest): {
     return { ...change, value };
   };
   return { request: { ...request, swaps: request.swaps.map((changes) => changes.map(copyOf)) }, memory };
+}
+
+/**
+ * Frees those that have memory of their own, as what came in a parcel does. The LMDB thread makes next to no other garbage: V8 would leave
+ * them until there are 32 MiB.
+ */
+export function freeLarge(values: readonly (Uint8Array | undefined)[]): void {
+  for (const value of values) if (value !== undefined && value.length >= GIVEN_BYTES_MIN) freeMemory(value);
 }
 
 /** What the LMDB thread is started with. */

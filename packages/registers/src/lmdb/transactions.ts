@@ -7,11 +7,11 @@
  */
 import { decodeUtf8, keySuccessor, prefixSuccessor } from '@clortho/base';
 import { lostSwap } from '../compare.ts';
-import { decodeEnvelope, encodeEnvelope } from '../envelope.ts';
+import { decodeEnvelope, encodeEnvelope, viewEnvelope } from '../envelope.ts';
 import type { Register, RegisterChange } from '../register-store.ts';
 import { type Database, readFrom, writeTo } from './database.ts';
 import { databaseKey, MARKER_KEY, REGISTER_SPACE } from './database-keys.ts';
-import { encodeFailure, type Failure, REGISTERS_PER_PAGE, type SwapOutcome } from './messages.ts';
+import { encodeFailure, type Failure, freeLarge, REGISTERS_PER_PAGE, type SwapOutcome } from './messages.ts';
 
 /** Returns registers, all of one moment. */
 export function readRegisters(database: Database, keys: readonly string[]): (Register | undefined)[] {
@@ -45,17 +45,20 @@ export function swapGroup(
   begin: () => boolean,
 ): readonly SwapOutcome[] | null {
   // A swap that does not fit a snapshot has lost, and need not wait for the lock.
-  const early = swaps.map((changes) => lostOutcome(changes, (keys) => readRegisters(database, keys)));
+  const early = swaps.map((changes) => lostBefore(database, changes));
   if (!early.includes(undefined)) return early as SwapOutcome[];
   const outcomes = [...early];
+  const envelopes: Uint8Array[] = [];
   let withdrawn = false;
   let failure: Failure | undefined;
   const swapNow = (changes: readonly RegisterChange[]): SwapOutcome => {
-    const lost = lostOutcome(changes, (keys) => keys.map((key) => get(database, key)));
+    const lost = lostOutcome(database, changes);
     if (lost !== undefined) return lost;
     for (const { key, expect, value } of changes) {
       if (value === undefined) continue;
-      database.data.putSync(databaseKey(key), encodeEnvelope({ key, version: expect + 1, value }));
+      const envelope = encodeEnvelope({ key, version: expect + 1, value });
+      envelopes.push(envelope);
+      database.data.putSync(databaseKey(key), envelope);
     }
     return { result: { applied: true } };
   };
@@ -76,6 +79,7 @@ export function swapGroup(
       ? encodeFailure(error, 'CLORTHO_UNAVAILABLE', 'write failed and was undone')
       : encodeFailure(error, 'CLORTHO_OUTCOME_UNKNOWN', 'commit failed');
   }
+  freeLarge(envelopes);
   if (withdrawn) return null;
   if (failure === undefined) return outcomes as SwapOutcome[];
   // A swap that lost to another one of the group lost to nothing if that was undone.
@@ -93,20 +97,34 @@ function isApplied(outcome: SwapOutcome | undefined): boolean {
  */
 function isUnwritten(database: Database, changes: readonly RegisterChange[]): boolean {
   const first = changes.find(({ value }) => value !== undefined);
-  return first !== undefined && lostOutcome([first], (keys) => readRegisters(database, keys)) === undefined;
+  return first !== undefined && lostBefore(database, [first]) === undefined;
 }
 
-/** Returns what keeps a swap from being applied to the registers as `read` finds them, or `undefined`. */
+/** As {@link lostOutcome}, on a snapshot of the last commit. */
+function lostBefore(database: Database, changes: readonly RegisterChange[]): SwapOutcome | undefined {
+  return lostOutcome(database, changes, (read) => readFrom(database, read));
+}
+
+/** Returns what keeps a swap from being applied to the registers as they are found `within` a transaction, or `undefined`. */
 function lostOutcome(
+  database: Database,
   changes: readonly RegisterChange[],
-  read: (keys: readonly string[]) => readonly (Register | undefined)[],
+  within: <T>(read: () => T) => T = (read) => read(),
 ): SwapOutcome | undefined {
+  const fits = ({ key, expect }: RegisterChange): boolean => versionOf(database, key) === expect;
+  const current = (): (Register | undefined)[] => changes.map(({ key }) => get(database, key));
   try {
-    const result = lostSwap(changes, read(changes.map(({ key }) => key)));
+    const result = within(() => (changes.every(fits) ? undefined : lostSwap(changes, current())));
     return result && { result };
   } catch (error) {
     return { failure: encodeFailure(error, 'CLORTHO_UNAVAILABLE', 'read failed') };
   }
+}
+
+/** Checks a register where the binding lends it: only who loses is told its value. */
+function versionOf(database: Database, key: string): number {
+  const lent = database.data.getBinaryFast(databaseKey(key));
+  return lent === undefined ? 0 : viewEnvelope(key, lent.subarray(0, lent.length)).version;
 }
 
 function get(database: Database, key: string): Register | undefined {

@@ -66,6 +66,20 @@ test('a lock file that somebody else made meanwhile stays, and nothing is left b
   expect(await readdir(directory)).toEqual(['lock']);
 });
 
+test('swaps leave no copies of their registers to the garbage collector', async () => {
+  const { database } = await newDatabase();
+  const value = new Uint8Array(MIB / 8);
+  let most = 0;
+  for (let version = 0; version < 40; version += 1) {
+    const before = process.memoryUsage().arrayBuffers;
+    swapGroup(database, [[{ key: 'k', expect: version, value }]], () => true);
+    // The binding makes its buffer for the first that it lends.
+    if (version > 1) most = Math.max(most, process.memoryUsage().arrayBuffers - before);
+  }
+  expect(most).toBeLessThan(value.length / 2);
+  expect(readRegisters(database, ['k'])[0]?.version).toBe(40);
+});
+
 test('a reader that was killed does not let the file grow with every commit', async () => {
   const { database, path } = await newDatabase();
   overwrite(database, 0);
