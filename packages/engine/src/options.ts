@@ -175,7 +175,7 @@ export interface AwsOptions {
 export interface Tuning {
   /** Raw bytes of a data block; 32 KiB. */
   readonly blockBytes?: number | undefined;
-  /** The size at which compaction begins a new file; 32 MiB. */
+  /** The size at which compaction begins a new file; 32 MiB, but a 64th of a smaller store whose objects lie on this machine, and 4 MiB at least. */
   readonly fileBytes?: number | undefined;
   /** Runs that a delta tier may hold before the newest are merged with each other; 6. Four runs in heads count as one, up to three more in all. */
   readonly deltaRuns?: number | undefined;

@@ -327,7 +327,13 @@ it.each([100, 8000, 40_000])(
   'a cold get is one request, also of a key that begins a block: valueBytes=%i',
   async (valueBytes) => {
     const backends = newBackends();
-    const writer = await open('memory:', { ...quiet, ...backends, families: { default: { codec: 'none' } } });
+    const writer = await open('memory:', {
+      ...quiet,
+      ...backends,
+      families: { default: { codec: 'none' } },
+      // One file, which the first get opens.
+      tuning: { ...quiet.tuning, fileBytes: 32 * 1024 * KIB },
+    });
     const rows = Array.from({ length: 600 }, (_, row) => row);
     // Neighbours differ in their times, in both directions.
     for (let batch = 0; batch < 7; batch += 1)

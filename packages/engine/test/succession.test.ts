@@ -1,9 +1,9 @@
 /** Merges take nothing out of memory: what was read before is read from there afterwards. */
-import { type Clock, systemClock } from '@clortho/base';
+import { abortable, type Clock, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { NOT_RESIDENT, type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
-import { hookedObjects, newBackends } from './support/backends.ts';
+import { hookedObjects, newBackends, newGate } from './support/backends.ts';
 
 const ROWS = 4000;
 /** Outputs are too large to be kept whole. */
@@ -172,6 +172,66 @@ describe('a merge into base', () => {
     expect(blockCache.entries).toBeLessThan(20);
     expect(totals.current.rows).toBe(ROWS);
     await Promise.all([store.close(), other.close()]);
+  });
+});
+
+describe('the outputs of a merge', () => {
+  /** Returns a store with every eighth stretch of its rows in memory, and a delta; `onGet` hears of reads of files that it has merged. */
+  async function partlyRead(
+    isLocal: boolean,
+    onGet: (signal: AbortSignal | undefined) => unknown,
+  ): Promise<Store> {
+    const backends = newBackends();
+    const writer = await open('memory:', { ...quiet, ...backends });
+    await writer.write(rows(1, 'a'));
+    await writer.compact();
+    await writer.write(rows(10, 'b'));
+    await writer.close();
+    const written = new Set<string>();
+    const objects = hookedObjects(backends.objects, (call, key, signal) => {
+      if (call === 'put' && key.startsWith('sst/')) written.add(key);
+      return call === 'get' && written.has(key) ? onGet(signal) : undefined;
+    });
+    const tuning = { ...quiet.tuning, fileBytes: 1024 * 1024 };
+    const store = await open('memory:', { ...quiet, ...backends, objects: { ...objects, isLocal }, tuning });
+    for (let from = 0; from < ROWS; from += 800)
+      for (let row = from; row < from + 100; row += 1) await store.get(keyOf(row));
+    return store;
+  }
+
+  it.each([
+    ['are read again where they lie on this machine, neighbours at once', true, ROWS / 800],
+    ['are held where that would take requests', false, 0],
+  ])('%s', async (_, isLocal, requests) => {
+    let gets = 0;
+    await using store = await partlyRead(isLocal, () => (gets += 1));
+    await store.compact();
+    for (let from = 0; from < ROWS; from += 800) {
+      expect(resident(store, from + 20, from + 80)).toBe(60);
+      expect(resident(store, from + 300, from + 600)).toBe(0);
+    }
+    expect(gets).toBe(requests);
+  });
+
+  it('that cannot be read again stay cold, and the merge stands', async () => {
+    let isFailing = true;
+    await using store = await partlyRead(true, () => {
+      if (isFailing) throw new Error('bad sector');
+    });
+    expect((await store.compact()).jobs).toBe(1);
+    expect((await store.stats()).compaction.failures).toBe(0);
+    await expect(store.get(keyOf(500))).rejects.toThrow('bad sector');
+    isFailing = false;
+    expect(text(await store.get(keyOf(500)))).toBe('b500'.padEnd(60, '.'));
+  });
+
+  it('that are not answered keep no store from being closed', async () => {
+    const gate = newGate();
+    const store = await partlyRead(true, (signal) => abortable(gate.wait(), signal));
+    const compacted = store.compact().catch(() => undefined); // It may be told that the store is closed.
+    await gate.reached;
+    await expect(store.close()).resolves.toBeUndefined();
+    await compacted;
   });
 });
 

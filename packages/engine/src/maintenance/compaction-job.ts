@@ -46,6 +46,7 @@ import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { ByteRate } from './byte-rate.ts';
 import { JobOutputs } from './job-outputs.ts';
+import { localOutputBytes } from './output-bytes.ts';
 
 /** Executes merges, on this thread or in a pool. */
 export type MergeRunner = (job: MergeJob, io: MergeIo, options: MergeRunOptions) => Promise<MergeResult>;
@@ -97,9 +98,8 @@ export async function runMerge(
   const kept: FileEntry[] = [];
   let committed: readonly FileEntry[] = [];
   const succession = new Succession(context.tables, manifest.clock, inputsOf(plan));
-  const isUrgent =
-    plan.inputs.some(({ content }) => content !== undefined) &&
-    plan.inputs.reduce((sum, { bytes }) => sum + bytes, 0) <= URGENT_BYTES_MAX;
+  const inputBytes = plan.inputs.reduce((sum, { bytes }) => sum + bytes, 0);
+  const isUrgent = plan.inputs.some(({ content }) => content !== undefined) && inputBytes <= URGENT_BYTES_MAX;
   const spend = async (bytes: number, until: AbortSignal): Promise<unknown> =>
     isUrgent ? rate.charge(bytes) : rate.spend(bytes, until);
   const io: MergeIo = {
@@ -132,7 +132,7 @@ export async function runMerge(
       );
       // The output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
       const isWanted = tier !== 'history' && 2 * bytesNear >= bytesRead;
-      const isKept = isWanted && context.tables.keep(entry, bytes);
+      const isKept = isWanted && context.tables.keep(entry, bytes, inputBytes);
       if (isKept) kept.push(entry);
       const isHeld = tier !== 'history' && (await succession.add(entry, bytes));
       if (content !== undefined) return [whole];
@@ -147,7 +147,8 @@ export async function runMerge(
     ttlMicros: family.record.ttlMs === 0 ? undefined : family.record.ttlMs * 1000,
     collectors: family.collectorReferences,
     writer: { codec: family.record.codec, blockBytes: tuning.blockBytes },
-    targetFileBytes: tuning.fileBytes,
+    targetFileBytes:
+      tuning.fileBytes ?? (context.tables.isLocal ? localOutputBytes(keeper.view, inputBytes) : undefined),
     salt: manifest.random.uint32(),
   };
   // What could not be written again is tried again when the floor rises once more, or when it is committed.

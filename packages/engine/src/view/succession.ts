@@ -9,7 +9,8 @@
  * Invariants:
  * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
  * - They are indexed, too, where most rows of the inputs were.
- * - The written bytes of wanted blocks are held from the upload until the blocks are there, {@link HELD_BYTES_MAX} of them at most.
+ * - No request leaves this machine for them. Outputs that lie on it are read again; others are held from their upload until the blocks are
+ *   there, {@link HELD_BYTES_MAX} of them at most.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
 import type { Clock } from '@clortho/base';
@@ -28,12 +29,17 @@ const SLICE_MS = 1;
 /** A file that goes into a merge. */
 type Input = Pick<FileEntry, 'id' | 'bytes' | 'rows' | 'lower' | 'upper'>;
 
+/** The blocks `[first, end)` of a file. */
+interface Blocks {
+  readonly first: number;
+  end: number;
+}
+
 /** An output whose blocks are wanted. */
 interface Heir {
   readonly file: FileEntry;
   readonly sst: Sst;
-  readonly bytes: Uint8Array;
-  readonly wanted: readonly number[];
+  readonly wanted: readonly Blocks[];
   readonly release: () => void;
 }
 
@@ -62,33 +68,35 @@ export class Succession {
    */
   async add(file: FileEntry, bytes: Uint8Array): Promise<boolean> {
     const tables = this.#tables;
-    if (this.#isOver || this.#heldBytes + bytes.length > HELD_BYTES_MAX || tables.isWhole(file)) return false;
+    const heldBytes = tables.isLocal ? 0 : bytes.length;
+    if (this.#isOver || this.#heldBytes + heldBytes > HELD_BYTES_MAX || tables.isWhole(file)) return false;
     // As of now: they may have been warmed since the merge began.
     const read = this.#inputs.filter((input) => tables.isRead(input));
     if (read.length === 0) return false;
     this.#wasIndexed =
       this.#inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.places.rowsOf(id) - rows, 0) > 0;
-    this.#heldBytes += bytes.length;
-    const { sst, release } = await this.#tables.openWritten(file, bytes);
+    this.#heldBytes += heldBytes;
+    const { sst, release } = await tables.openWritten(file, bytes);
     const wanted = await this.#wantedOf(sst, file.blocks, read);
-    if (this.#isOver) this.#tables.forget([file]);
+    if (this.#isOver) tables.forget([file]);
     else this.#opened.push(file);
-    if (wanted.length > 0 && !this.#isOver) {
-      this.#heirs.push({ file, sst, bytes, wanted, release });
-      return true;
-    }
+    const isHeir = wanted.length > 0 && !this.#isOver;
+    if (isHeir) this.#heirs.push({ file, sst, wanted, release });
+    if (isHeir && heldBytes > 0) return true;
     release();
-    this.#heldBytes -= bytes.length;
+    this.#heldBytes -= heldBytes;
     return false;
   }
 
-  /** Decodes what is wanted of those that were committed; no more of it when `signal` aborts. */
+  /** Decodes what is wanted of those that were committed; no more of it when `signal` aborts. Never rejects. */
   async complete(committed: readonly FileEntry[], signal: AbortSignal): Promise<void> {
     const heirs = this.#heirs.filter(({ file }) => committed.some(({ id }) => id === file.id));
-    await this.#forWanted(heirs, signal, ({ sst, bytes }, ordinal) => sst.warm(bytes, ordinal, ordinal + 1));
+    const pace = new Pace(this.#clock, 1, SLICE_MS);
+    // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
+    for (const heir of heirs) await this.#load(heir, pace, signal).catch(() => undefined);
     // Afterwards: reads wait for blocks, and not for the index.
-    const indexed = heirs.filter(({ file }) => this.#wasIndexed && isWorthIndexing(file));
-    await this.#forWanted(indexed, signal, ({ file }, ordinal) => this.#tables.indexBlock(file, ordinal));
+    for (const heir of heirs)
+      if (this.#wasIndexed && isWorthIndexing(heir.file)) await this.#index(heir, pace, signal);
   }
 
   /** Lets go of all bytes, and of the files that were not committed. */
@@ -99,27 +107,35 @@ export class Succession {
     this.#tables.forget(this.#opened.filter(({ id }) => !committed.some((file) => file.id === id)));
   }
 
-  async #forWanted(
-    heirs: readonly Heir[],
-    signal: AbortSignal,
-    use: (heir: Heir, ordinal: number) => void,
-  ): Promise<void> {
-    const pace = new Pace(this.#clock, 1, SLICE_MS);
-    for (const heir of heirs) {
-      for (const ordinal of heir.wanted) {
-        // Another merge may have taken its place already.
-        if (signal.aborted || this.#tables.get(heir.file) !== heir.sst) break;
-        use(heir, ordinal);
+  async #load(heir: Heir, pace: Pace, signal: AbortSignal): Promise<void> {
+    const isWanted = (): boolean => this.#isWanted(heir, signal);
+    for (const { first, end } of heir.wanted)
+      if (isWanted()) await heir.sst.loadBlocks(first, end, isWanted, signal, () => pace.step());
+  }
+
+  async #index(heir: Heir, pace: Pace, signal: AbortSignal): Promise<void> {
+    for (const { first, end } of heir.wanted) {
+      for (let ordinal = first; ordinal < end && this.#isWanted(heir, signal); ordinal += 1) {
+        this.#tables.indexBlock(heir.file, ordinal);
         if (pace.isDue()) await pace.pause();
       }
     }
   }
 
-  async #wantedOf(sst: Sst, blocks: number, read: readonly Input[]): Promise<readonly number[]> {
-    const wanted: number[] = [];
+  /** Another merge may have taken its place already. */
+  #isWanted({ file, sst }: Heir, signal: AbortSignal): boolean {
+    return !signal.aborted && this.#tables.get(file) === sst;
+  }
+
+  async #wantedOf(sst: Sst, blocks: number, read: readonly Input[]): Promise<readonly Blocks[]> {
+    const wanted: Blocks[] = [];
     const pace = new Pace(this.#clock, 16, SLICE_MS);
     for (let ordinal = 0; ordinal < blocks && !this.#isOver; ordinal += 1) {
-      if (this.#isCached(sst.firstKeyOf(ordinal), read)) wanted.push(ordinal);
+      if (this.#isCached(sst.firstKeyOf(ordinal), read)) {
+        const last = wanted.at(-1);
+        if (last?.end === ordinal) last.end += 1;
+        else wanted.push({ first: ordinal, end: ordinal + 1 });
+      }
       if (pace.isDue()) await pace.pause();
     }
     return wanted;

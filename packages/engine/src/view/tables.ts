@@ -121,6 +121,11 @@ export class Tables {
     return bytesMax - bytes;
   }
 
+  /** See {@link StoredFiles.isLocal}. */
+  get isLocal(): boolean {
+    return this.#context.files.isLocal;
+  }
+
   /** See {@link StoredFiles.mayReadEarly}. */
   get mayReadEarly(): boolean {
     return this.#context.files.mayReadEarly;
@@ -163,11 +168,13 @@ export class Tables {
   }
 
   /**
-   * Keeps the output of a merge near: on disk, if there is a cache, and a small one in memory. It is not opened. Returns whether
+   * Keeps the output of a merge of `inputBytes` near: on disk, if there is a cache, and a small one in memory. It is not opened. Returns whether
    * `bytes` is held on to: then it must not change any more, and may be empty once the file is forgotten.
    */
-  keep(file: FileEntry, bytes: Uint8Array): boolean {
+  keep(file: FileEntry, bytes: Uint8Array, inputBytes: number): boolean {
     const isOnDisk = this.#context.files.keep(file, bytes);
+    // On this machine a large merge writes small files, and all of them would fill the budget.
+    if (this.isLocal && !this.#isSmall(inputBytes)) return isOnDisk;
     return this.#keepWhole(file, bytes, isOnDisk) || isOnDisk;
   }
 
@@ -229,8 +236,7 @@ export class Tables {
   }
 
   #isReadAtOnce({ bytes, blocks, content }: FileEntry): boolean {
-    if (this.#context.files.isLocal || content !== undefined || this.#opening.size > AT_ONCE_FILES_MAX)
-      return false;
+    if (this.isLocal || content !== undefined || this.#opening.size > AT_ONCE_FILES_MAX) return false;
     if (bytes > AT_ONCE_BYTES_MAX || blocks > AT_ONCE_BLOCKS_MAX) return false;
     return (
       this.#open.stats().bytes + this.#opening.size * bytes <= AT_ONCE_FRACTION * this.#context.tableBytes
@@ -360,7 +366,7 @@ export class Tables {
 
   /** Keeps a small file in memory as it is, to be opened when it is first read. Returns whether it is small. */
   #keepWhole(file: FileEntry, bytes: Uint8Array, isOnDisk: boolean): boolean {
-    if (bytes.length > WHOLE_FRACTION * this.#context.tableBytes) return false;
+    if (!this.#isSmall(bytes.length)) return false;
     const number = this.#numberOf(file);
     const options = this.#options(file, number);
     const isOwn = !isOnDisk && file.content === undefined && this.#context.files.releasesBytes;
@@ -369,6 +375,10 @@ export class Tables {
       OpenFile.ofWhole(bytes, file.tailBytes, isOwn, () => Sst.openBytes(bytes, options)),
     );
     return true;
+  }
+
+  #isSmall(bytes: number): boolean {
+    return bytes <= WHOLE_FRACTION * this.#context.tableBytes;
   }
 
   #find({ id }: Pick<FileEntry, 'id'>): OpenFile | undefined {

@@ -348,7 +348,19 @@ export class Sst {
     signal?: AbortSignal,
     onProgress?: OnProgress,
   ): Promise<number> {
-    return this.#blocks.loadAll(...this.#blocksWithin(start, end), claim, signal, onProgress);
+    return this.loadBlocks(...this.#blocksWithin(start, end), claim, signal, onProgress);
+  }
+
+  /** As {@link load}, for those of the blocks `[first, end)` that the file has. */
+  loadBlocks(
+    first: number,
+    end: number,
+    claim: (weight: number) => boolean,
+    signal?: AbortSignal,
+    onProgress?: OnProgress,
+  ): Promise<number> {
+    const last = Math.min(end, this.#tail.index.blocks);
+    return this.#blocks.loadAll(Math.max(0, first), last, claim, signal, onProgress);
   }
 
   /**

@@ -356,6 +356,14 @@ describe('reading ahead', () => {
       expect(read).toBeLessThan(1.5 * bytes.length);
     });
 
+    it('loads the blocks that are named and that it has, and no neighbours', async () => {
+      const { sst, cache } = await openGrowing(16_384);
+      await sst.loadBlocks(2, 4, () => true);
+      expect(cache.blocks.size).toBe(2);
+      await sst.loadBlocks(-1, Number.POSITIVE_INFINITY, () => true);
+      expect(cache.blocks.size).toBe(sst.summary.blocks);
+    });
+
     it('loads a range on demand, as long as there is room', async () => {
       const { sst, cache, source } = await openGrowing(16_384);
       let room = 20_000;
