@@ -175,6 +175,57 @@ describe('a merge into base', () => {
   });
 });
 
+describe('a base of small files', () => {
+  /** Returns a store that has read nothing of its base; `prefix` comes before all keys. */
+  async function cold(prefix = ''): Promise<Store> {
+    const families = { default: { codec: 'none' } } as const;
+    // Room for the tails of inputs and outputs together.
+    const options = { ...quiet, ...newBackends(), families, tableBytes: 320 * 1024 };
+    const writer = await open('memory:', options);
+    await writer.write(rows(1, 'a').map((row) => ({ ...row, key: prefix + row.key })));
+    await writer.compact();
+    await writer.close();
+    return open('memory:', options);
+  }
+
+  /** Commits one file that is larger than any of base and smaller than all, and whose first block spans it. */
+  async function writeAround(store: Store): Promise<void> {
+    const after = rows(2, 'z').map((row) => ({ ...row, key: `z${row.key}` }));
+    await store.write([{ type: 'put', key: 'a', value: 'counter' }, ...after]);
+    const { entries } = (await store.stats()).shards[0]?.families[0] ?? { entries: [] };
+    const [largest] = entries.toSorted((left, right) => right.bytes - left.bytes);
+    expect(largest?.tier).toBe('delta');
+  }
+
+  it('stays in memory under a larger file of delta that is not', async () => {
+    await using store = await cold();
+    await store.warm();
+    await writeAround(store);
+    await store.get(`z${keyOf(ROWS - 2)}`);
+    await store.compact();
+    expect(resident(store, 100, ROWS)).toBe(ROWS - 100);
+  });
+
+  it('stays out of memory under a block of delta that is there', async () => {
+    await using store = await cold();
+    await writeAround(store);
+    await store.get('a');
+    await store.compact();
+    expect(resident(store, 100, ROWS)).toBe(0);
+  });
+
+  it('stays as it was where the bounds of all its files are the same', async () => {
+    const prefix = 'p'.repeat(70);
+    await using store = await cold(prefix);
+    await store.get(prefix + keyOf(0));
+    await rowsOf(store.scan({ gte: prefix + keyOf(ROWS / 2) }));
+    await store.put(prefix + keyOf(1), 'b');
+    await store.compact();
+    const isResident = (row: number): boolean => store.peek(prefix + keyOf(row)) !== NOT_RESIDENT;
+    expect([500, 1500, 2500, 3500].map(isResident)).toEqual([false, false, true, true]);
+  });
+});
+
 describe('the outputs of a merge', () => {
   /** Returns a store with every eighth stretch of its rows in memory, and a delta; `onGet` hears of reads of files that it has merged. */
   async function partlyRead(

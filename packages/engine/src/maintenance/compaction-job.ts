@@ -10,6 +10,7 @@
  */
 import { ClorthoError, copyBytes, isClorthoError } from '@clortho/base';
 import {
+  bytesOf,
   type DropPlan,
   inputsOf,
   type MergeIo,
@@ -98,8 +99,8 @@ export async function runMerge(
   const kept: FileEntry[] = [];
   let committed: readonly FileEntry[] = [];
   const succession = new Succession(context.tables, manifest.clock, inputsOf(plan));
-  const inputBytes = plan.inputs.reduce((sum, { bytes }) => sum + bytes, 0);
-  const isUrgent = plan.inputs.some(({ content }) => content !== undefined) && inputBytes <= URGENT_BYTES_MAX;
+  const isUrgent =
+    plan.inputs.some(({ content }) => content !== undefined) && bytesOf(plan.inputs) <= URGENT_BYTES_MAX;
   const spend = async (bytes: number, until: AbortSignal): Promise<unknown> =>
     isUrgent ? rate.charge(bytes) : rate.spend(bytes, until);
   const io: MergeIo = {
@@ -132,7 +133,7 @@ export async function runMerge(
       );
       // The output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
       const isWanted = tier !== 'history' && 2 * bytesNear >= bytesRead;
-      const isKept = isWanted && context.tables.keep(entry, bytes, inputBytes);
+      const isKept = isWanted && context.tables.keep(entry, bytes, bytesOf(kept));
       if (isKept) kept.push(entry);
       const isHeld = tier !== 'history' && (await succession.add(entry, bytes));
       if (content !== undefined) return [whole];
@@ -148,7 +149,7 @@ export async function runMerge(
     collectors: family.collectorReferences,
     writer: { codec: family.record.codec, blockBytes: tuning.blockBytes },
     targetFileBytes:
-      tuning.fileBytes ?? (context.tables.isLocal ? localOutputBytes(keeper.view, inputBytes) : undefined),
+      tuning.fileBytes ?? (context.tables.isLocal ? localOutputBytes(keeper.view, plan.inputs) : undefined),
     salt: manifest.random.uint32(),
   };
   // What could not be written again is tried again when the floor rises once more, or when it is committed.

@@ -13,7 +13,7 @@
  *   there, {@link HELD_BYTES_MAX} of them at most.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
-import type { Clock } from '@clortho/base';
+import { type Clock, compareBytes } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
 import { Pace } from '../pace.ts';
@@ -27,7 +27,7 @@ const HELD_BYTES_MAX = 64 * 1024 * 1024;
 const SLICE_MS = 1;
 
 /** A file that goes into a merge. */
-type Input = Pick<FileEntry, 'id' | 'bytes' | 'rows' | 'lower' | 'upper'>;
+type Input = Pick<FileEntry, 'id' | 'tier' | 'run' | 'bytes' | 'rows' | 'lower' | 'upper'>;
 
 /** The blocks `[first, end)` of a file. */
 interface Blocks {
@@ -47,8 +47,9 @@ interface Heir {
 export class Succession {
   readonly #tables: Tables;
   readonly #clock: Clock;
-  /** The largest first: it has the most to say of a key. */
   readonly #inputs: readonly Input[];
+  /** The largest first: it has the most to say of a key. */
+  readonly #runs: readonly (readonly Input[])[];
   #wasIndexed = false;
   readonly #opened: FileEntry[] = [];
   #heirs: Heir[] = [];
@@ -59,7 +60,8 @@ export class Succession {
   constructor(tables: Tables, clock: Clock, inputs: readonly Input[]) {
     this.#tables = tables;
     this.#clock = clock;
-    this.#inputs = inputs.toSorted((left, right) => right.bytes - left.bytes);
+    this.#inputs = inputs;
+    this.#runs = runsOf(inputs);
   }
 
   /**
@@ -71,13 +73,12 @@ export class Succession {
     const heldBytes = tables.isLocal ? 0 : bytes.length;
     if (this.#isOver || this.#heldBytes + heldBytes > HELD_BYTES_MAX || tables.isWhole(file)) return false;
     // As of now: they may have been warmed since the merge began.
-    const read = this.#inputs.filter((input) => tables.isRead(input));
-    if (read.length === 0) return false;
+    if (!this.#inputs.some((input) => tables.isRead(input))) return false;
     this.#wasIndexed =
       this.#inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.places.rowsOf(id) - rows, 0) > 0;
     this.#heldBytes += heldBytes;
     const { sst, release } = await tables.openWritten(file, bytes);
-    const wanted = await this.#wantedOf(sst, file.blocks, read);
+    const wanted = await this.#wantedOf(sst, file.blocks);
     if (this.#isOver) tables.forget([file]);
     else this.#opened.push(file);
     const isHeir = wanted.length > 0 && !this.#isOver;
@@ -127,11 +128,11 @@ export class Succession {
     return !signal.aborted && this.#tables.get(file) === sst;
   }
 
-  async #wantedOf(sst: Sst, blocks: number, read: readonly Input[]): Promise<readonly Blocks[]> {
+  async #wantedOf(sst: Sst, blocks: number): Promise<readonly Blocks[]> {
     const wanted: Blocks[] = [];
     const pace = new Pace(this.#clock, 16, SLICE_MS);
     for (let ordinal = 0; ordinal < blocks && !this.#isOver; ordinal += 1) {
-      if (this.#isCached(sst.firstKeyOf(ordinal), read)) {
+      if (this.#isCached(sst.firstKeyOf(ordinal))) {
         const last = wanted.at(-1);
         if (last?.end === ordinal) last.end += 1;
         else wanted.push({ first: ordinal, end: ordinal + 1 });
@@ -141,8 +142,36 @@ export class Succession {
     return wanted;
   }
 
-  #isCached(key: Uint8Array, read: readonly Input[]): boolean {
-    const input = read.find((file) => holdsKey(file, key));
-    return input !== undefined && (this.#tables.get(input)?.isCached(key) ?? false);
+  /** Asks the largest run that was read where the key is. Current says no where it was not: a block of delta may span many of its own. */
+  #isCached(key: Uint8Array): boolean {
+    for (const run of this.#runs) {
+      let isCold = false;
+      for (const file of run) {
+        if (!holdsKey(file, key)) continue;
+        const sst = this.#tables.isRead(file) ? this.#tables.get(file) : undefined;
+        if (sst === undefined) isCold ||= file.tier === 'current';
+        else if (spans(sst, key)) return sst.isCached(key);
+      }
+      if (isCold) return false;
+    }
+    return false;
   }
+}
+
+/** Returns the files by run, the largest first; Current is one. */
+function runsOf(files: readonly Input[]): Input[][] {
+  const runs = new Map<number | undefined, { readonly files: Input[]; bytes: number }>();
+  for (const file of files) {
+    const age = file.tier === 'delta' ? file.run : undefined;
+    const run = runs.get(age) ?? { files: [], bytes: 0 };
+    run.files.push(file);
+    run.bytes += file.bytes;
+    runs.set(age, run);
+  }
+  return [...runs.values()].sort((left, right) => right.bytes - left.bytes).map((run) => run.files);
+}
+
+/** Goes by the rows of a file: bounds that were shortened may be those of all its neighbours. */
+function spans({ summary }: Sst, key: Uint8Array): boolean {
+  return compareBytes(summary.minKey, key) <= 0 && compareBytes(key, summary.maxKey) <= 0;
 }

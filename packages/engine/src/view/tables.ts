@@ -168,13 +168,13 @@ export class Tables {
   }
 
   /**
-   * Keeps the output of a merge of `inputBytes` near: on disk, if there is a cache, and a small one in memory. It is not opened. Returns whether
+   * Keeps the output of a merge near, after `keptBytes` of others: on disk, if there is a cache, and a small one in memory. It is not opened. Returns whether
    * `bytes` is held on to: then it must not change any more, and may be empty once the file is forgotten.
    */
-  keep(file: FileEntry, bytes: Uint8Array, inputBytes: number): boolean {
+  keep(file: FileEntry, bytes: Uint8Array, keptBytes: number): boolean {
     const isOnDisk = this.#context.files.keep(file, bytes);
     // On this machine a large merge writes small files, and all of them would fill the budget.
-    if (this.isLocal && !this.#isSmall(inputBytes)) return isOnDisk;
+    if (this.isLocal && !this.#isSmall(keptBytes + bytes.length)) return isOnDisk;
     return this.#keepWhole(file, bytes, isOnDisk) || isOnDisk;
   }
 
