@@ -12,6 +12,7 @@
 import { close, closeSync, fsync, openSync, read, write, writeSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { ClorthoError, unfilledMemory } from '@clortho/base';
+import { ReadBatches } from './read-batches.ts';
 
 /** More bytes than this are written on a thread: copying them would hold up the caller. */
 const INLINE_BYTES_MAX = 256 * 1024;
@@ -24,6 +25,8 @@ const PART_BYTES_MAX = 2 ** 30;
 
 const closeFile = promisify(close);
 const flush = promisify(fsync);
+/** Of all stores: they share the threads. */
+const batches = new ReadBatches();
 
 /** Writes `bytes` to an empty file and closes it; on disk when it resolves. */
 export async function writeDurably(
@@ -62,13 +65,19 @@ export async function readRange(
   end: number,
 ): Promise<Uint8Array> {
   const bytes = new Uint8Array(unfilledMemory(end - start));
-  for (let filled = 0; filled < bytes.length; ) {
-    const bytesRead = await readPart(descriptor, bytes, filled, start + filled);
-    if (bytesRead === 0)
-      throw new ClorthoError('CLORTHO_CORRUPT', `blob shrank while it was read: path=${path} end=${end}`);
-    filled += bytesRead;
+  const batch = batches.enter();
+  try {
+    if (batch !== undefined) await batch;
+    for (let filled = 0; filled < bytes.length; ) {
+      const bytesRead = await readPart(descriptor, bytes, filled, start + filled);
+      if (bytesRead === 0)
+        throw new ClorthoError('CLORTHO_CORRUPT', `blob shrank while it was read: path=${path} end=${end}`);
+      filled += bytesRead;
+    }
+    return bytes;
+  } finally {
+    batches.leave();
   }
-  return bytes;
 }
 
 /** Makes what was written to a file or directory durable. */
