@@ -1,6 +1,5 @@
 /** Reads of keys that are written again and again: what they read does not grow with the versions. */
-import { type BlockCursor, MergingCursor } from '@clortho/sst';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
@@ -47,23 +46,6 @@ it.each(['delta', 'history'])('a scan passes over the blocks of old versions in 
       await store.close();
     }
   }
-});
-
-it('a scan seldom looks for lone rows where there are none, and soon again where there are', async () => {
-  await using store = await open('memory:', { compaction: 'manual' });
-  const puts = (length: number, value: string) =>
-    Array.from({ length }, (_, at) => ({ type: 'put', key: `${10_000 + at}`, value }) as const);
-  const [older, newer] = [puts(4000, 'old'), puts(2100, 'new')];
-  await store.write(older);
-  await store.write(newer);
-  const choose = vi.spyOn(MergingCursor.prototype as MergingCursor<BlockCursor>, 'chooseLone');
-  const next = vi.spyOn(MergingCursor.prototype, 'next');
-  onTestFinished(() => void vi.restoreAllMocks());
-  const expected = older.map(({ key }, at) => `${key}=${at < newer.length ? 'new' : 'old'}`);
-  expect(await rowsOf(store.scan())).toEqual(expected);
-  expect(choose.mock.calls.length).toBeLessThan(newer.length / 10);
-  // Only rows that are resolved are moved over one by one.
-  expect(next.mock.calls.length).toBeLessThan(2 * newer.length + 50);
 });
 
 it('a scan of the past loads no block of rows that came later', async () => {

@@ -90,6 +90,31 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 
+  it('many scans at the same time, which do not all look at the clock in every turn', async () => {
+    const clock = hastyClock();
+    const store = await newStore(clock);
+    const before = clock.monotonic();
+    await Promise.all(Array.from({ length: 1000 }, () => count(store.scan({ limit: 40 }))));
+    expect((clock.monotonic() - before) / 0.4).toBeLessThan(10 * 1000);
+    await store.close();
+  });
+
+  it.each([
+    ['a get', 'scans', reads.gets, reads['short scans']],
+    ['a scan', 'gets', reads['short scans'], reads.gets],
+  ])('%s, which does not wait behind many %s', async (_, __, one, other) => {
+    const store = await newStore(hastyClock());
+    let answered = 0;
+    const others = Array.from({ length: 2000 }, async () => {
+      await other?.(store);
+      answered += 1;
+    });
+    await one?.(store);
+    expect(answered).toBeLessThan(200);
+    await Promise.all(others);
+    await store.close();
+  });
+
   it('many gets at the same time, which go on in their order, a few in each turn', async () => {
     const store = await newStore(hastyClock());
     const counter = countTurns();

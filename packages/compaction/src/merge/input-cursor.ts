@@ -68,6 +68,10 @@ export class InputCursor implements BlockCursor {
   get row(): number {
     return this.#row;
   }
+  /** It does not move back. */
+  get rowStart(): number {
+    return this.row;
+  }
   get rowEnd(): number {
     return this.#rowEnd;
   }

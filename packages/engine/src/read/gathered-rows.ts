@@ -8,7 +8,7 @@
  * - Nothing refers to a block of which all rows were taken.
  */
 import type { Resolved } from '@clortho/compaction';
-import type { Block, ChosenRows } from '@clortho/sst';
+import type { Block } from '@clortho/sst';
 import type { ScanRow } from '../api.ts';
 import type { ChunkMemory } from './chunk-memory.ts';
 import { Piece } from './piece.ts';
@@ -29,26 +29,21 @@ export class GatheredRows {
 
   /** Adds rows `[from, to)` of a block, of which there is at least one. */
   addRows(block: Block, from: number, to: number): void {
-    const keys = block.keyStartAt(to) - block.keyStartAt(from);
-    this.length += to - from;
-    this.bytes += keys + block.valueStartAt(to) - block.valueStartAt(from);
-    this.#keyBytes += keys;
+    this.#count(block, from, to);
     const last = this.#last;
     if (last?.block === block && last.to === from) last.to = to;
-    else this.#add(from, to).block = block;
+    else this.#add(from, to, false).block = block;
   }
 
-  /** Adds rows that a merge chose. */
-  addChosen({ blocks, rows, length }: ChosenRows): void {
-    for (let index = 0; index < length; index += 1) {
-      const row = rows[index] as number;
-      this.addRows(blocks[index] as Block, row, row + 1);
-    }
+  /** As {@link GatheredRows.addRows}, the last one first. Rows of blocks are added all in this way, or none. */
+  addRowsBack(block: Block, from: number, to: number): void {
+    this.#count(block, from, to);
+    this.#add(from, to, true).block = block;
   }
 
   /** Adds what the versions of a key came to. */
   addResolved(key: KeySlice, resolved: Resolved): void {
-    this.#add(0, 1).resolve(key, resolved);
+    this.#add(0, 1, false).resolve(key, resolved);
     this.length += 1;
     this.bytes += key.keyEnd - key.keyStart + resolved.valueEnd - resolved.valueStart;
     this.#keyBytes += key.keyEnd - key.keyStart;
@@ -70,8 +65,13 @@ export class GatheredRows {
   /** Takes all rows, of which there is at least one, and of which none was taken by itself. */
   takeChunk(memory?: ChunkMemory): ScanChunk {
     const chunk = new ScanChunk(this.length, this.#keyBytes, this.bytes - this.#keyBytes, memory);
+    const { buffer, byteOffset, length } = chunk.valueBytes;
+    const words =
+      this.#last === this.#first && !this.#first.isBackward
+        ? undefined
+        : new DataView(buffer, byteOffset, length);
     for (let piece = this.#first, row = 0; row < chunk.length; piece = piece.next as Piece) {
-      piece.copyInto(chunk, row);
+      piece.copyInto(chunk, row, words);
       row += piece.to - piece.from;
     }
     this.clear();
@@ -105,12 +105,20 @@ export class GatheredRows {
     this.#keyBytes = 0;
   }
 
-  #add(from: number, to: number): Piece {
+  #count(block: Block, from: number, to: number): void {
+    const keys = block.keyStartAt(to) - block.keyStartAt(from);
+    this.length += to - from;
+    this.bytes += keys + block.valueStartAt(to) - block.valueStartAt(from);
+    this.#keyBytes += keys;
+  }
+
+  #add(from: number, to: number, isBackward: boolean): Piece {
     const last = this.#last;
     if (last !== undefined) last.next ??= new Piece();
     const piece = last?.next ?? this.#first;
     piece.from = from;
     piece.to = to;
+    piece.isBackward = isBackward;
     this.#last = piece;
     return piece;
   }

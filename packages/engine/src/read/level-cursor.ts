@@ -81,6 +81,9 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   get row(): number {
     return (this.#cursor as SstCursor).row;
   }
+  get rowStart(): number {
+    return (this.#cursor as SstCursor).rowStart;
+  }
   get rowEnd(): number {
     return (this.#cursor as SstCursor).rowEnd;
   }

@@ -27,6 +27,8 @@ export class Piece {
   block: Block | undefined;
   from = 0;
   to = 0;
+  /** The last of them comes first. */
+  isBackward = false;
   next: Piece | undefined;
   /** Without a block it has this row, as `[0, 1)`. */
   #resolved: ResolvedRow | undefined;
@@ -50,32 +52,36 @@ export class Piece {
 
   /** Returns the key of the last row, a view that is not to be written to. */
   lastKey(): Uint8Array {
-    const { block, to } = this;
-    if (block !== undefined) return block.keyBytes.subarray(block.keyStartAt(to - 1), block.keyStartAt(to));
+    const { block } = this;
+    const row = this.isBackward ? this.from : this.to - 1;
+    if (block !== undefined) return block.keyBytes.subarray(block.keyStartAt(row), block.keyStartAt(row + 1));
     return (this.#resolved as ResolvedRow).key();
   }
 
-  /** Copies all rows into a chunk, the first as its row `at`. */
-  copyInto(chunk: ScanChunk, at: number): void {
-    if (this.block !== undefined) this.block.copyRows(this.from, this.to, chunk, at);
-    else (this.#resolved as ResolvedRow).copyInto(chunk, at);
+  /** Copies all rows into a chunk, the first as its row `at`; see {@link Block.copyRows}. */
+  copyInto(chunk: ScanChunk, at: number, valueWords: DataView | undefined): void {
+    const { block, from, to } = this;
+    if (block === undefined) (this.#resolved as ResolvedRow).copyInto(chunk, at);
+    else if (!this.isBackward) block.copyRows(from, to, chunk, at, valueWords);
+    else
+      for (let end = to; end > from; end -= 1) block.copyRows(end - 1, end, chunk, at + to - end, valueWords);
   }
 
   /** Takes the first row. */
   takeRow(): ScanRow {
-    const { block, from } = this;
-    this.from = from + 1;
+    const { block } = this;
+    if (block !== undefined && this.#copied.length === 0) Piece.#copy(this, block);
+    const row = this.isBackward ? --this.to : this.from++;
     if (block === undefined) return (this.#resolved as ResolvedRow).copy();
-    if (this.#copied.length === 0) Piece.#copy(this, block, from);
     const memory = this.#memory as ArrayBuffer;
     // All is read before the first view is made: afterwards the compiler would look for the arrays of the block again.
-    const keyStart = block.keyStartAt(from);
-    const keyLength = block.keyStartAt(from + 1) - keyStart;
-    const valueStart = block.valueStartAt(from);
-    const valueLength = block.valueStartAt(from + 1) - valueStart;
+    const keyStart = block.keyStartAt(row);
+    const keyLength = block.keyStartAt(row + 1) - keyStart;
+    const valueStart = block.valueStartAt(row);
+    const valueLength = block.valueStartAt(row + 1) - valueStart;
     const keyAt = keyStart + this.#keyShift;
     const valueAt = valueStart + this.#valueShift;
-    const timestamp = block.timestampAt(from);
+    const timestamp = block.timestampAt(row);
     return scanRow(
       new Uint8Array(memory, keyAt, keyLength),
       new Uint8Array(memory, valueAt, valueLength),
@@ -92,14 +98,16 @@ export class Piece {
     this.from = this.to;
   }
 
-  /** Copies the rows of a piece from `from` on, and those of later pieces that follow them in the block. */
-  static #copy(first: Piece, block: Block, from: number): void {
+  /** Copies the rows of a piece, and those of later pieces that follow them in the block. */
+  static #copy(first: Piece, block: Block): void {
     const last = lastToFollow(first);
-    block.prefetch(from, last.to);
+    const from = Math.min(first.from, last.from);
+    const to = Math.max(first.to, last.to);
+    block.prefetch(from, to);
     const keyStart = block.keyStartAt(from);
-    const keyEnd = block.keyStartAt(last.to);
+    const keyEnd = block.keyStartAt(to);
     const valueStart = block.valueStartAt(from);
-    const valueEnd = block.valueStartAt(last.to);
+    const valueEnd = block.valueStartAt(to);
     const bytes = keyEnd - keyStart + valueEnd - valueStart;
     const room = roomFor(bytes);
     const keyAt = room.cut(bytes);
@@ -124,7 +132,7 @@ function lastToFollow(first: Piece): Piece {
   let others = 0;
   for (let piece = first.next; piece?.isEmpty === false && others < OTHERS_MAX; piece = piece.next) {
     if (piece.block !== first.block) others += 1;
-    else if (piece.from !== last.to) break;
+    else if (first.isBackward ? piece.to !== last.from : piece.from !== last.to) break;
     else {
       last = piece;
       others = 0;

@@ -11,6 +11,7 @@
  * - At most one chunk is gathered, and one load under way, at a time.
  */
 import {
+  abortable,
   type Clock,
   intersectIntervals,
   isClorthoError,
@@ -196,16 +197,15 @@ export class RangeScan {
   async #nextSlowly(): Promise<GatheredRows | undefined> {
     const { signal } = this.#options;
     const { turns } = this.#context;
-    for (let keys = this.#rowsMax; ; keys = HIDDEN_KEYS_MAX) {
+    for (;;) {
       throwIfAborted(signal);
       try {
         if (this.#loading !== undefined) {
           await this.#loading;
           this.#arrive();
         }
-        // Nothing may come in between: of many scans that wait, only as many go on as the turn has time for.
-        for (let turn = turns.goOn(keys); turn !== undefined && !signal?.aborted; turn = turns.goOn(keys))
-          await turn;
+        const turn = turns.queueScan();
+        if (turn !== undefined) await abortable(turn, signal);
         throwIfAborted(signal);
         const chunk = this.#matching === undefined ? this.#fill() : await this.#fillMatching(this.#matching);
         if (chunk !== BLOCKED) return chunk;
@@ -245,8 +245,9 @@ export class RangeScan {
       const shard = this.#shard ?? this.#enterShard();
       if (shard === undefined) return undefined;
       const step = shard.fill(rows, Math.min(this.#rowsMax, this.#left), CHUNK_BYTES);
-      if (step === END) this.#leaveShard();
       this.#left -= rows.length;
+      // At its limit, its cursors serve the next scan while these rows are taken.
+      if (step === END || this.#left === 0) this.#leaveShard();
       if (rows.length > 0 && this.#left > 0) this.#pass(rows.lastKey());
       if (step === BLOCKED && this.#left > 0) this.#load();
       if (rows.length > 0) return rows;

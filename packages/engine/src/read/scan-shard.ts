@@ -3,6 +3,7 @@
  *
  * A scan is a state machine that runs synchronously as long as memory can answer: `fill` until it is BLOCKED, then
  * `load`. Where it finds that it is in a gap, it goes on in a leg that has only the files with newer rows (see hidden-keys.ts).
+ * Its first leg may have only the keys near its beginning ({@link ShardRange.nearKeys}).
  *
  *     keys    a b c · · ·│· · · · · · · · · · x · · ·│· · t u v
  *     legs    all files  │ those above the floor     │ all files
@@ -56,7 +57,7 @@ export class ShardScan {
     this.#gaps = gaps;
     const rangeDeletes = rangeDeletesOf(tables, files.delta);
     if (rangeDeletes !== BLOCKED) this.#rules = family.rulesWith(rangeDeletes);
-    this.#leg = new ScanLeg(range, range.interval, NO_FLOOR);
+    this.#leg = new ScanLeg(range, range.nearKeys(), NO_FLOOR);
   }
 
   /** What it scans. */
@@ -116,7 +117,7 @@ export class ShardScan {
     while (into.length < rowsMax && into.bytes < bytesMax) {
       const leg = this.#leg;
       if (this.#group?.begun !== true) {
-        if (this.#hiddenKeys?.areAny !== true) leg.takePuts(into, rules, rowsMax, bytesMax);
+        if (this.#hiddenKeys?.areAny !== true) passed += leg.takePuts(into, rules, rowsMax, bytesMax);
         if (into.length >= rowsMax || into.bytes >= bytesMax) break;
         if (leg.step !== BLOCKED && !leg.isWithin()) {
           if (this.#leaveLeg()) continue;
@@ -160,8 +161,8 @@ export class ShardScan {
 
   /** Goes on behind the leg, in all files; `false` if the interval ends with it. */
   #leaveLeg(): boolean {
-    if (this.#leg.floor !== NO_FLOOR) {
-      const { interval, reverse } = this.#range;
+    const { interval, reverse } = this.#range;
+    if (this.#leg.interval !== interval) {
       const { start, end } = this.#leg.interval;
       const rest = reverse ? keyInterval(interval.start, start) : end && keyInterval(end, interval.end);
       if (rest !== undefined && !isEmptyInterval(rest)) {

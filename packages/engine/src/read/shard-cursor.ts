@@ -13,12 +13,19 @@
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
  *   however far the scan got. Files behind the end of a scan that was left are neither.
  */
-import { arrayOf, type KeyInterval } from '@clortho/base';
+import { arrayOf, type KeyInterval, keyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { type BlockCursor, NEVER, type NeededTimes, type Sst, type SstCursor, type Turn } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Tables } from '../view/tables.ts';
-import { currentWithin, cursorWithin, overlaps } from './file-bounds.ts';
+import {
+  currentWithin,
+  cursorWithin,
+  firstReaching,
+  isBelowUpper,
+  isFromLower,
+  overlaps,
+} from './file-bounds.ts';
 import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { type FileCursors, LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
@@ -32,6 +39,9 @@ const PREFETCH_FROM_LOADS = 12;
 const PREFETCHES_PER_LOAD = 32;
 /** A limit of more rows is taken for a precaution, and not for what the scan will come to. */
 const EXPECTED_ROWS_MAX = 65_536;
+
+/** A scan seldom leaves a file that has so many times as many rows as its limit. */
+const NEAR_LIMITS = 16;
 
 const NO_FILES: readonly FileEntry[] = [];
 const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
@@ -51,12 +61,13 @@ export class ShardRange implements FileCursors {
   readonly pruning: Pruning | undefined;
   /** Is asked between sources, where they are many. */
   readonly turn?: Turn | undefined;
+  readonly #limit: number | undefined;
 
   /** See the fields. */
   constructor(
     target: LookupTarget,
     interval: KeyInterval,
-    { reverse, prune }: Pick<ScanOptions, 'reverse' | 'prune'>,
+    { reverse, prune, limit }: Pick<ScanOptions, 'reverse' | 'prune' | 'limit'>,
     rowsWanted: number,
     report: PruneReport,
     turn?: Turn,
@@ -68,6 +79,28 @@ export class ShardRange implements FileCursors {
     this.report = report;
     this.pruning = prune && new Pruning(prune.mayMatch, target.family.collectors, this.reverse);
     this.turn = turn;
+    this.#limit = limit;
+  }
+
+  /**
+   * Returns the part of the interval that a scan is likely to end in: with a limit that is small beside what is left of the file of Current in which it begins, up
+   * to where that file ends. Runs that lie beyond, as those of whoever appends, are not sought then.
+   */
+  nearKeys(): KeyInterval {
+    const { interval, reverse } = this;
+    const { start, end } = interval;
+    const { current, delta } = this.target.files;
+    if (this.#limit === undefined || this.pruning !== undefined) return interval;
+    const from = reverse ? end : start;
+    const file = current[from === undefined ? current.length - 1 : firstReaching(current, from)];
+    if (
+      file === undefined ||
+      file.rows - deletedBy(delta) < NEAR_LIMITS * this.#limit ||
+      !overlaps(file, interval)
+    )
+      return interval;
+    if (reverse) return isFromLower(file, start) ? interval : keyInterval(file.lower, end);
+    return end !== undefined && isBelowUpper(file, end) ? interval : keyInterval(start, file.upper);
   }
 
   /** Whether a limit says anything of how many rows are read: not where they are pruned, folded, or deleted by the range. */
@@ -234,6 +267,13 @@ export function wantedOf(
 ): readonly FileEntry[] {
   if (files.length === 0) return files;
   return files.filter((file) => file.rows > 0 && file.maxTimestamp > floor && isWanted(file, interval, time));
+}
+
+/** Returns how many rows the runs may hide. */
+function deletedBy(delta: readonly FileEntry[]): number {
+  let rows = 0;
+  for (const file of delta) rows += file.rangeDeletes > 0 ? Number.POSITIVE_INFINITY : file.deletes;
+  return rows;
 }
 
 /** Tells whether a tier has a file with nothing above a floor. Looks at them once: `tier` must not change. */

@@ -6,7 +6,7 @@
  *     0              1 ms                   └── the next turn of the loop ┘
  *
  * Calls that wait go on in the order in which they came, some at a time and while the turn lasts: thousands may have come at once, and each may
- * have a block to decode. Scans do not queue, but try again in every turn.
+ * have a block to decode. Scans have a queue of their own, and both move in every turn: a chunk takes as long as a thousand keys.
  *
  * The first call of a turn also finds out whether what is read was to be refreshed long ago.
  */
@@ -34,6 +34,48 @@ class Waiting {
   }
 }
 
+/** Calls that wait, in the order in which they came. */
+class Queue {
+  readonly #look: Turn;
+  #first: Waiting | undefined;
+  #last: Waiting | undefined;
+  /** For how many keys they go on next: twice as many from one look at the clock to the next, unless values are large. */
+  releasedKeys = 1;
+  readonly #releases = new Rounds(
+    () => this.#first !== undefined,
+    () => this.#releaseSome(),
+  );
+
+  constructor(look: Turn) {
+    this.#look = look;
+  }
+
+  join(keys: number): Promise<void> {
+    return new Promise((resume) => {
+      const waiting = new Waiting(keys, resume);
+      if (this.#first === undefined) this.#first = waiting;
+      else (this.#last as Waiting).next = waiting;
+      this.#last = waiting;
+      this.#releases.wake();
+    });
+  }
+
+  /** Lets some calls go on, in this turn or else in the next. They run before the next round does. */
+  async #releaseSome(): Promise<void> {
+    const turn = this.#look();
+    if (turn !== undefined) await turn;
+    for (
+      let left = this.releasedKeys;
+      left > 0 && this.#first !== undefined;
+      this.#first = this.#first.next
+    ) {
+      left -= this.#first.keys;
+      this.#first.resume();
+    }
+    this.releasedKeys = this.#first === undefined ? 1 : Math.min(KEYS_PER_LOOK, 2 * this.releasedKeys);
+  }
+}
+
 /** See the module. */
 export class Turns {
   /** As {@link Turns.goOn}, after work that may have taken long. */
@@ -46,15 +88,8 @@ export class Turns {
   #turn: Promise<void> | undefined;
   #began = 0;
   #refreshed: Promise<void> | undefined;
-  /** The calls that wait, as a list. */
-  #first: Waiting | undefined;
-  #last: Waiting | undefined;
-  /** For how many keys they go on next: twice as many from one look at the clock to the next, unless values are large. */
-  #releasedKeys = 1;
-  readonly #releases = new Rounds(
-    () => this.#first !== undefined,
-    () => this.#releaseSome(),
-  );
+  readonly #calls = new Queue(this.look);
+  readonly #scans = new Queue(this.look);
 
   /** Creates it for the event loop that a clock stands for. `onTurn` is called before the first read of every turn, and may {@link Turns.hold} it. */
   constructor(clock: Clock, onTurn: () => void) {
@@ -82,12 +117,17 @@ export class Turns {
   wait(keys: number): Promise<void> | undefined {
     const turn = this.goOn(keys);
     if (this.#keys < KEYS_PER_LOOK) return undefined;
-    return this.#refreshed?.then(() => this.#behindOthers(keys)) ?? (turn && this.#behindOthers(keys));
+    return this.#refreshed?.then(() => this.#calls.join(keys)) ?? (turn && this.#calls.join(keys));
   }
 
   /** As {@link Turns.goOn}, behind all calls that wait already. */
   queue(keys: number): Promise<void> | undefined {
-    return this.goOn(keys) && this.#behindOthers(keys);
+    return this.goOn(keys) && this.#calls.join(keys);
+  }
+
+  /** Returns what a scan has to wait for before it gathers more rows, behind other scans. They go on one at a time. */
+  queueScan(): Promise<void> | undefined {
+    return this.look() && this.#scans.join(KEYS_PER_LOOK);
   }
 
   /** Counts a value that was copied. */
@@ -115,32 +155,7 @@ export class Turns {
 
   #noteLong(): void {
     this.#keys = KEYS_PER_LOOK;
-    this.#releasedKeys = 1;
-  }
-
-  #behindOthers(keys: number): Promise<void> {
-    return new Promise((resume) => {
-      const waiting = new Waiting(keys, resume);
-      if (this.#first === undefined) this.#first = waiting;
-      else (this.#last as Waiting).next = waiting;
-      this.#last = waiting;
-      this.#releases.wake();
-    });
-  }
-
-  /** Lets some calls go on, in this turn or else in the next. They run before the next round does. */
-  async #releaseSome(): Promise<void> {
-    const turn = this.goOn(KEYS_PER_LOOK);
-    if (turn !== undefined) await turn;
-    for (
-      let left = this.#releasedKeys;
-      left > 0 && this.#first !== undefined;
-      this.#first = this.#first.next
-    ) {
-      left -= this.#first.keys;
-      this.#first.resume();
-    }
-    this.#releasedKeys = this.#first === undefined ? 1 : Math.min(KEYS_PER_LOOK, 2 * this.#releasedKeys);
+    this.#calls.releasedKeys = 1;
   }
 
   #begin(): void {

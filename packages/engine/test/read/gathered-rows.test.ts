@@ -36,16 +36,18 @@ const move = fc.record({
 type Move = typeof move extends fc.Arbitrary<infer T> ? T : never;
 
 /** Makes the moves, and returns the rows that they give. */
-function gather(into: GatheredRows, moves: readonly Move[]): ScanRow[] {
+function gather(into: GatheredRows, moves: readonly Move[], isBackward = false): ScanRow[] {
   const reached = blocks.map(() => 0);
   return moves.flatMap(({ block, passed, rows, isResolved }) => {
     const from = (reached[block] as number) + passed;
     const to = Math.min(from + (isResolved ? 1 : rows), BLOCK_ROWS);
     if (from >= to) return [];
     reached[block] = to;
-    if (isResolved) into.addRow(rowOf(block, from));
+    const rowAt = (at: number): ScanRow => rowOf(block, isBackward ? BLOCK_ROWS - 1 - at : at);
+    if (isResolved) into.addRow(rowAt(from));
+    else if (isBackward) into.addRowsBack(blocks[block] as Block, BLOCK_ROWS - to, BLOCK_ROWS - from);
     else into.addRows(blocks[block] as Block, from, to);
-    return Array.from({ length: to - from }, (_, at) => rowOf(block, from + at));
+    return Array.from({ length: to - from }, (_, at) => rowAt(from + at));
   });
 }
 
@@ -54,13 +56,14 @@ const textOf = ({ key, value, timestamp }: ScanRow): string => `${key.join()} ${
 it('come back in order, however they are taken, and whatever was left of those before them', () => {
   const use = fc.record({
     moves: fc.array(move, { minLength: 1, maxLength: 80, size: 'max' }),
+    isBackward: fc.boolean(),
     taken: fc.oneof(fc.constantFrom('chunk' as const, Number.POSITIVE_INFINITY), fc.nat(20)),
   });
   fc.assert(
     fc.property(fc.array(use, { maxLength: 4 }), (uses) => {
       const gathered = new GatheredRows();
-      for (const { moves, taken } of uses) {
-        const expected = gather(gathered, moves);
+      for (const { moves, isBackward, taken } of uses) {
+        const expected = gather(gathered, moves, isBackward);
         expect(gathered.length).toBe(expected.length);
         expect([...gathered.lastKey()]).toEqual([...(expected.at(-1) as ScanRow).key]);
         const chunk = taken === 'chunk' ? gathered.takeChunk() : undefined;

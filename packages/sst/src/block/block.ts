@@ -9,10 +9,10 @@
  * Invariants:
  * - Immutable: views of its arrays stay valid for as long as they are referenced, whatever the cache does.
  */
-import { fetched, writeBytes } from '@clortho/base';
+import { fetched, writeBytes, writeWords } from '@clortho/base';
 import type { Integers } from '../column/integers.ts';
 import { type Keys, keysWeight, ROW_TABLE } from '../column/keys.ts';
-import { countBefore, hasKeyAt, likelyRowOf } from '../column/search-keys.ts';
+import { countBefore, countShortOf, hasKeyAt, likelyRowOf } from '../column/search-keys.ts';
 import { NEVER, PUT, type RowKind } from '../row.ts';
 
 const { KEY_START, ROW_NUMBERS, VALUE_START } = ROW_TABLE;
@@ -22,6 +22,9 @@ const OVERHEAD_BYTES = 680;
 
 /** So many rows of the row table fit into a line of the processor's cache, and more timestamps. */
 const LINE_ROWS = 5;
+
+/** Up to so many bytes are copied faster word by word. */
+const WORDS_BYTES_MAX = 208;
 
 /** Rows as columns to write to: row i has the key `keyBytes[keyStarts[i], keyStarts[i + 1])`, the value likewise, and `timestamps[i]`. */
 export interface RowColumns {
@@ -158,20 +161,41 @@ export class Block implements Keys {
    */
   lonePutsEnd(from: number, end: number, asOf: number, above = -1): number {
     if (this.#isPlain && asOf === NEVER && above < 0) return Math.max(from, end);
-    const { table } = this;
     let row = from;
-    while (
-      row < end &&
-      this.isPutAt(row, asOf, above) &&
-      (this.#isPlain || table[row * ROW_NUMBERS] !== table[(row + 1) * ROW_NUMBERS])
-    ) {
-      row += 1;
-    }
+    while (row < end && this.isPutAt(row, asOf, above) && this.#isLastOfKey(row)) row += 1;
     return row;
   }
 
-  /** Copies the rows `[from, to)` to where row `at` of the columns starts, and notes where each of them ends. There must be room. */
-  copyRows(from: number, to: number, columns: RowColumns, at: number): void {
+  /** As {@link Block.lonePutsEnd}, backwards: returns from where on the rows `[from, end)` are such puts, and no other version comes before them. `from` is above 0. */
+  lonePutsStart(from: number, end: number, asOf: number, above = -1): number {
+    if (this.#isPlain && asOf === NEVER && above < 0) return Math.min(from, end);
+    let row = end;
+    while (row > from && this.isPutAt(row - 1, asOf, above) && this.#isLastOfKey(row - 2)) row -= 1;
+    return row;
+  }
+
+  /** Tells whether no other version of its key follows a row in this block. It may say no where none does. */
+  #isLastOfKey(row: number): boolean {
+    return this.isDistinct || this.table[row * ROW_NUMBERS] !== this.table[(row + 1) * ROW_NUMBERS];
+  }
+
+  /** Returns how many of `count` rows, from `row` on, have keys below `bytes[start, stop)`; with a `direction` of -1, from `row` back and above it. */
+  countShortOf(
+    row: number,
+    count: number,
+    direction: 1 | -1,
+    bytes: Uint8Array,
+    start: number,
+    stop: number,
+  ): number {
+    return countShortOf(this, row, count, direction, bytes, start, stop);
+  }
+
+  /**
+   * Copies the rows `[from, to)` to where row `at` of the columns starts, and notes where each of them ends. There must be room. With `valueWords`, a
+   * view of the columns' `valueBytes`, a row or two take half of the time.
+   */
+  copyRows(from: number, to: number, columns: RowColumns, at: number, valueWords?: DataView): void {
     const { keyStarts, valueStarts, timestamps } = columns;
     const { table } = this;
     const keyStart = this.keyStartAt(from);
@@ -187,7 +211,10 @@ export class Block implements Keys {
       timestamps[index] = this.timestampAt(row);
     }
     writeBytes(columns.keyBytes, keyAt, this.keyBytes, keyStart, this.keyStartAt(to));
-    writeBytes(columns.valueBytes, valueAt, this.valueBytes, valueStart, this.valueStartAt(to));
+    const valueEnd = this.valueStartAt(to);
+    if (valueWords !== undefined && valueEnd - valueStart <= WORDS_BYTES_MAX)
+      writeWords(valueWords, valueAt, this.valueWords, valueStart, valueEnd);
+    else writeBytes(columns.valueBytes, valueAt, this.valueBytes, valueStart, valueEnd);
   }
 
   /**

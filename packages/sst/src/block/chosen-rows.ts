@@ -20,7 +20,7 @@ export interface Slices {
   readonly ends: Int32Array;
 }
 
-/** See the module. Fields are for reading. Holds on to the blocks of the rows last chosen, until it is released. */
+/** See the module. Fields are for reading. Holds on to the blocks of the rows last chosen. */
 export class ChosenRows {
   /** How many rows there are. */
   length = 0;
@@ -77,14 +77,6 @@ export class ChosenRows {
     this.#rowsMax = Math.min(rowsMax, ROWS_MAX);
     this.length = 0;
     this.bytes = 0;
-  }
-
-  /** Forgets all rows and lets go of their blocks. */
-  release(): void {
-    this.clear();
-    this.blocks.length = 0;
-    (this.keys.sources as Uint8Array[]).length = 0;
-    (this.values.sources as Uint8Array[]).length = 0;
   }
 }
 

@@ -66,6 +66,40 @@ export function likelyRowOf(keys: Keys, key: Uint8Array): number {
   return Math.min(row, rows - 1);
 }
 
+/**
+ * Returns how many of `count` rows, from `row` on in a direction, have keys that are short of `bytes[start, stop)`: below it forwards, above it backwards. Takes
+ * 2 log n comparisons for n of them, and looks at no row that is much further on.
+ */
+export function countShortOf(
+  { keyBytes, table, shared }: Keys,
+  row: number,
+  count: number,
+  direction: 1 | -1,
+  bytes: Uint8Array,
+  start: number,
+  stop: number,
+): number {
+  const own = (table[row * ROW_NUMBERS + KEY_START] as number) | 0;
+  const stem = compareSlices(keyBytes, own, own + shared, bytes, start, Math.min(stop, start + shared));
+  if (stem !== 0) return stem < 0 === direction > 0 ? count : 0;
+  const window = windowOf(bytes, start + shared, stop);
+  let low = 0;
+  let high = count;
+  while (low < high) {
+    const probe = Math.min(2 * low, (low + high) >>> 1);
+    const at = (row + direction * probe) * ROW_NUMBERS;
+    let order = (table[at] as number) - window;
+    if (order === 0) {
+      const rest = ((table[at + KEY_START] as number) | 0) + shared;
+      const end = (table[at + ROW_NUMBERS + KEY_START] as number) | 0;
+      order = compareSlices(keyBytes, rest, end, bytes, start + shared, stop);
+    }
+    if (direction > 0 ? order < 0 : order > 0) low = probe + 1;
+    else high = probe;
+  }
+  return low;
+}
+
 /** Tells whether a row has `key`. */
 export function hasKeyAt({ keyBytes, table }: Keys, row: number, key: Uint8Array): boolean {
   const at = row * ROW_NUMBERS + KEY_START;

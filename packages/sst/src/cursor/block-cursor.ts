@@ -6,8 +6,9 @@ import type { RowCursor, Step } from '../row.ts';
 export interface BlockCursor extends RowCursor {
   /** The block that the cursor stands in; `undefined` before the first row and after the last. */
   readonly block: Block | undefined;
-  /** Which row of the block it stands on, and where those end that it may show. */
+  /** Which row of the block it stands on, and where those start and end that it may show. */
   readonly row: number;
+  readonly rowStart: number;
   readonly rowEnd: number;
   /** As {@link RowCursor.seek}. Who tells how many rows are wanted from there on has them a little sooner. */
   seek(key: Uint8Array, timestamp?: number, rowsWanted?: number): Step;

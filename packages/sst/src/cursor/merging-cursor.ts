@@ -165,9 +165,29 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
   }
 
   /**
+   * Returns how many of the next `count` rows of the current input, which are in its block, come before the keys of all other inputs: from the current row on, in
+   * the direction of the moves. With {@link moveTo}, this merges by the stretch: where one input has most rows, most are not compared.
+   */
+  lead(this: MergingCursor<BlockCursor>, count: number): number {
+    const second = this.#runnerUp();
+    if (second < 0 || this.#steps[second] !== ROW) return count;
+    const { block, row } = this.#current;
+    const { keyBytes, keyStart, keyEnd } = this.#at(second);
+    return (block as Block).countShortOf(row, count, this.#forward ? 1 : -1, keyBytes, keyStart, keyEnd);
+  }
+
+  /** Moves on to another row of the current input's block, past rows that are in the {@link lead}. */
+  moveTo(this: MergingCursor<BlockCursor>, row: number): Step {
+    const input = this.#current;
+    this.#moves += Math.abs(row - input.row) - 1;
+    this.#steps[this.#source] = input.moveTo(row);
+    return this.#settle();
+  }
+
+  /**
    * Adds rows to `chosen`, from the current one on, and moves on behind them: for as long as each is alone of its key, they
    * lie in the blocks at hand, and there is room. The last row of a block is not chosen: what follows it is not known. With
-   * `asOf` rows are puts that are visible then and have timestamps `above` one ({@link Block.isPutAt}), with `below` they have keys below it. No row of the current key may have been
+   * `asOf` rows are puts that are visible then ({@link Block.isPutAt}), with `below` they have keys below it. No row of the current key may have been
    * passed before.
    */
   chooseLone(
@@ -175,7 +195,6 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     chosen: ChosenRows,
     asOf: number | undefined,
     below: Uint8Array | undefined,
-    above = -1,
   ): void {
     invariant(this.#forward, 'a merging cursor moves on only after a forward seek');
     if (this.#waiting || this.#steps[this.#source] !== ROW) return;
@@ -194,7 +213,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
       const number = numbers[winner] as number;
       if (row >= (limits[winner] as number) || number === Number.POSITIVE_INFINITY) break;
       const block = blocks[winner] as Block;
-      if (asOf !== undefined && !block.isPutAt(row, asOf, above)) break;
+      if (asOf !== undefined && !block.isPutAt(row, asOf, -1)) break;
       rows[winner] = row + 1;
       numbers[winner] = lanes.numberAt(winner, row + 1);
       let best = winner;
@@ -346,6 +365,16 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
     for (let node = (this.#cursors.length + input) >>> 1; node > 0; node >>>= 1)
       winner = this.#match(node, winner);
     this.#tree[0] = winner;
+  }
+
+  /** Returns the input that comes next, -1 if there is only one: it has lost against the winner, and against no other. */
+  #runnerUp(): number {
+    let best = -1;
+    for (let node = (this.#cursors.length + this.#source) >>> 1; node > 0; node >>>= 1) {
+      const loser = this.#tree[node] as number;
+      if (best < 0 || this.#beats(loser, best)) best = loser;
+    }
+    return best;
   }
 
   /** Takes back the last play of an input, which makes it the winner again: all that it let go on return to where their paths meet its own. */

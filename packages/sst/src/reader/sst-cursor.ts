@@ -141,6 +141,9 @@ export class SstCursor implements BlockCursor {
   get row(): number {
     return this.#row;
   }
+  get rowStart(): number {
+    return this.#rowStart;
+  }
   get rowEnd(): number {
     return this.#rowEnd;
   }

@@ -80,6 +80,40 @@ it('lone puts are visible puts that no version follows; of puts of distinct keys
   );
 });
 
+it('backwards, lone puts are visible puts that no version comes before', () => {
+  const times = fc.constantFrom(0, 2, 4, 5, NEVER);
+  fc.assert(
+    fc.property(rowsArbitrary, times, fc.constantFrom(-1, -1, 0, 2), fc.nat(), (rows, asOf, above, place) => {
+      const block = blockOf(rows);
+      const from = 1 + (place % rows.length);
+      const start = block.lonePutsStart(from, rows.length, asOf, above);
+      expect(start).toBeGreaterThanOrEqual(from);
+      for (let row = start; row < rows.length; row += 1) {
+        expect(block.isPutAt(row, asOf, above)).toBe(true);
+        expect(rows[row - 1]?.key).not.toEqual(rows[row]?.key);
+      }
+      if (block.isDistinct && start > from) expect(block.isPutAt(start - 1, asOf, above)).toBe(false);
+    }),
+    { numRuns: 1000 },
+  );
+});
+
+it('rows that are short of a key are counted in both directions', () => {
+  const keys = rowOf([PUT], [NEVER]).map(({ key }) => key);
+  const directions = fc.constantFrom(1 as const, -1 as const);
+  fc.assert(
+    fc.property(rowsArbitrary, keys, directions, fc.nat(), fc.nat(), (rows, key, direction, one, other) => {
+      const row = one % rows.length;
+      const ahead = direction === 1 ? rows.slice(row) : rows.slice(0, row + 1).reverse();
+      const count = other % (ahead.length + 1);
+      const short = ahead.slice(0, count).filter((each) => direction * compareBytes(each.key, key) < 0);
+      const bytes = Uint8Array.of(1, ...key, 1);
+      expect(blockOf(rows).countShortOf(row, count, direction, bytes, 1, 1 + key.length)).toBe(short.length);
+    }),
+    { numRuns: 3000 },
+  );
+});
+
 it('rows are copied behind those that are there', () => {
   fc.assert(
     fc.property(rowsArbitrary, fc.nat(), (rows, place) => {
@@ -94,7 +128,7 @@ it('rows are copied behind those that are there', () => {
       };
       const block = blockOf(rows);
       block.copyRows(cut, rows.length, columns, 0);
-      block.copyRows(0, cut, columns, rows.length - cut);
+      block.copyRows(0, cut, columns, rows.length - cut, new DataView(columns.valueBytes.buffer));
       for (const [row, { key, value, timestamp }] of turned.entries()) {
         expect(columns.keyBytes.subarray(columns.keyStarts[row], columns.keyStarts[row + 1])).toEqual(key);
         expect(columns.valueBytes.subarray(columns.valueStarts[row], columns.valueStarts[row + 1])).toEqual(

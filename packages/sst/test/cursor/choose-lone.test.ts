@@ -5,65 +5,11 @@ import type { Block } from '../../src/block/block.ts';
 import { ChosenRows } from '../../src/block/chosen-rows.ts';
 import { WorkMemory } from '../../src/block/work-memory.ts';
 import { MergingCursor } from '../../src/cursor/merging-cursor.ts';
-import { Sst } from '../../src/reader/sst.ts';
 import type { SstCursor } from '../../src/reader/sst-cursor.ts';
 import { NEVER, PUT, ROW, type Row } from '../../src/row.ts';
-import { encodeSst } from '../../src/writer/encode-sst.ts';
-import { compareRows, keyArbitrary, rowAt, rowsArbitrary, textOf } from '../support/rows.ts';
-import { sourceOf } from '../support/sources.ts';
+import { cursorOf, hasKeyOf, inputsArbitrary, mergedRows, rowOf } from '../support/merge-inputs.ts';
+import { keyArbitrary, rowAt, textOf } from '../support/rows.ts';
 import { settled } from '../support/walk.ts';
-
-/** Rows over many keys that begin alike in different lengths, so that numbers tie and stems change. */
-const tiesArbitrary: fc.Arbitrary<Row[]> = fc
-  .uniqueArray(
-    fc.record({
-      stem: fc.constantFrom('', 'a', 'aaaaaaaa', 'aaaaaaaabbbbbbbbbbbb', 'b'),
-      rest: fc.nat(300),
-      timestamp: fc.nat(3),
-    }),
-    { maxLength: 150, size: 'max', selector: ({ stem, rest, timestamp }) => `${stem}${rest}@${timestamp}` },
-  )
-  .map((rows) =>
-    rows
-      .map(
-        ({ stem, rest, timestamp }): Row => ({
-          key: new TextEncoder().encode(stem + String(rest).padStart(3, '0')),
-          timestamp,
-          endTimestamp: NEVER,
-          kind: PUT,
-          value: Uint8Array.of(rest),
-        }),
-      )
-      .sort(compareRows),
-  );
-
-const inputsArbitrary = fc.array(fc.oneof(rowsArbitrary(40), tiesArbitrary), { minLength: 1, maxLength: 12 });
-
-async function cursorOf(
-  rows: readonly Row[],
-  blockBytes: number,
-  memory: WorkMemory | undefined,
-  isLoaded: boolean,
-): Promise<SstCursor> {
-  const { bytes } = encodeSst(rows, { blockBytes });
-  if (isLoaded) return Sst.openBytes(bytes).cursor({ memory });
-  const sst = await Sst.open(sourceOf(bytes), { size: bytes.length });
-  return sst.cursor({ memory, readAheadBytes: 300 });
-}
-
-function rowOf(block: Block, row: number): Row {
-  return {
-    key: block.keyBytes.slice(block.keyStartAt(row), block.keyStartAt(row + 1)),
-    timestamp: block.timestampAt(row),
-    endTimestamp: block.endAt(row),
-    kind: block.kindAt(row),
-    value: block.valueBytes.slice(block.valueStartAt(row), block.valueStartAt(row + 1)),
-  };
-}
-
-function hasKeyOf(left: Row | undefined, right: Row | undefined): boolean {
-  return left !== undefined && right !== undefined && compareBytes(left.key, right.key) === 0;
-}
 
 describe('choosing rows that are alone of their keys', () => {
   it('looks at few of many inputs', async () => {
@@ -98,13 +44,9 @@ describe('choosing rows that are alone of their keys', () => {
         fc.array(fc.nat(40), { minLength: 1, maxLength: 6 }),
         fc.oneof(fc.constant(undefined), fc.nat(30), fc.constant(NEVER - 1)),
         fc.oneof(fc.constant(undefined), keyArbitrary),
-        fc.oneof(fc.constant(-1), fc.nat(10)),
         fc.boolean(),
-        async (inputs, blockBytes, chunkBytes, mostRows, asOf, below, above, isLoaded) => {
-          const expected = inputs
-            .flatMap((rows, input) => rows.map((row) => ({ row, input })))
-            .sort((left, right) => compareRows(left.row, right.row) || left.input - right.input)
-            .map(({ row }) => row);
+        async (inputs, blockBytes, chunkBytes, mostRows, asOf, below, isLoaded) => {
+          const expected = mergedRows(inputs);
           const texts = expected.map(textOf);
           const memory = chunkBytes === undefined ? undefined : new WorkMemory(chunkBytes);
           const cursors = inputs.map((rows) => cursorOf(rows, blockBytes, memory, isLoaded));
@@ -116,8 +58,7 @@ describe('choosing rows that are alone of their keys', () => {
             const most = mostRows[turn % mostRows.length] as number;
             chosen.clear(most);
             // A row of which newer versions were passed is not asked for.
-            if (at === 0 || !hasKeyOf(expected[at - 1], expected[at]))
-              cursor.chooseLone(chosen, asOf, below, above);
+            if (at === 0 || !hasKeyOf(expected[at - 1], expected[at])) cursor.chooseLone(chosen, asOf, below);
             expect(chosen.length).toBeLessThanOrEqual(most);
             for (let index = 0; index < chosen.length; index += 1, at += 1) {
               const row = rowOf(chosen.blocks[index] as Block, chosen.rows[index] as number);
@@ -127,7 +68,6 @@ describe('choosing rows that are alone of their keys', () => {
               expect(below === undefined || compareBytes(row.key, below) < 0).toBe(true);
               if (asOf === undefined) continue;
               expect(row.kind).toBe(PUT);
-              expect(row.timestamp).toBeGreaterThan(above);
               expect(row.timestamp <= asOf && (row.endTimestamp as number) > asOf).toBe(true);
             }
             chosenRows += chosen.length;
