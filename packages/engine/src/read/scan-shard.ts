@@ -118,7 +118,7 @@ export class ShardScan {
       const leg = this.#leg;
       if (this.#group?.begun !== true) {
         if (this.#hiddenKeys?.areAny !== true) passed += leg.takePuts(into, rules, rowsMax, bytesMax);
-        if (into.length >= rowsMax || into.bytes >= bytesMax) break;
+        if (into.length >= rowsMax || into.bytes >= bytesMax || passed >= PASSED_BYTES_MAX) break;
         if (leg.step !== BLOCKED && !leg.isWithin()) {
           if (this.#leaveLeg()) continue;
           return END;
