@@ -83,8 +83,8 @@ export class ShardRange implements FileCursors {
   }
 
   /**
-   * Returns the part of the interval that a scan is likely to end in: with a limit that is small beside what is left of the file of Current in which it begins, up
-   * to where that file ends. Runs that lie beyond, as those of whoever appends, are not sought then.
+   * Returns the part of the interval that a scan is likely to end in: up to where the file of Current ends in which it begins, if that has
+   * many times as many rows as the limit, all deletes of the runs taken off. Runs that lie beyond, as those of whoever appends, are not sought then.
    */
   nearKeys(): KeyInterval {
     const { interval, reverse } = this;
