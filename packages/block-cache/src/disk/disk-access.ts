@@ -170,9 +170,11 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     signal: AbortSignal | undefined,
   ): Promise<T | undefined> => {
     const since = options.clock.monotonic();
-    const reading = reads.places.run(async () => {
+    const reading = reads.places.run(() => {
       waitedMs = options.clock.monotonic() - since;
-      return mayRead() ? attempt(reads, task, () => true, verdictOfRead(isPage, idleMs())) : undefined;
+      return mayRead()
+        ? attempt(reads, task, () => true, verdictOfRead(isPage, idleMs()))
+        : Promise.resolve(undefined);
     }, signal);
     // The caller is told.
     if (signal !== undefined) reading.catch(noteGivenUp.bind(undefined, since, idleMs()));
@@ -252,8 +254,9 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     if (current?.isWritable === false && mayTry(writes)) release(current);
     const named = async (io: FileIo): Promise<T> => {
       const first = new Uint8Array(1);
-      const [links] = await Promise.all([io.links(), io.read(first, 0)]);
-      if (links === 0) throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was removed or replaced');
+      if ((await io.links()) === 0)
+        throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was removed or replaced');
+      await io.read(first, 0);
       // What is written behind a header that is gone would serve nobody who opens the file.
       if (first[0] === 0) throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was emptied');
       return task(io);

@@ -13,17 +13,10 @@
  * Invariants:
  * - Bytes that are returned are those of the object, or the store of the objects is wrong.
  * - The cache file stays within `bytesMax`, at every moment.
- * - Opening reads one block, whatever the size.
+ * - Opening reads one sector, whatever the size.
  */
-import {
-  abortable,
-  ClorthoError,
-  concatBytes,
-  copyBytes,
-  EMPTY_BYTES,
-  limiter,
-  throwIfAborted,
-} from '@clortho/base';
+import { abortable, ClorthoError, copyBytes, limiter, throwIfAborted } from '@clortho/base';
+import { Answer } from './answer.ts';
 import { type CachePages, type DiskCacheOptions, openPages } from './open-pages.ts';
 import { type CachedObject, type PageKey, type PageRange, pageKeys } from './page-key.ts';
 import { type FetchRange, pageLoader } from './page-loader.ts';
@@ -45,7 +38,7 @@ export interface DiskCacheStats {
   readonly bytesRead: number;
   /** Pages written. */
   readonly written: number;
-  /** Bytes of these pages on disk, their headers included. */
+  /** Bytes of these pages on disk, in whole sectors. */
   readonly bytesWritten: number;
   /** Pages pushed out by others. */
   readonly evictions: number;
@@ -69,6 +62,8 @@ export interface DiskCacheStats {
 export interface GetOptions {
   /** The caller goes on to {@link DiskCache.read} unless all is cached: then the pages count as hits and misses there, and not here as well. */
   readonly willRead?: boolean | undefined;
+  /** Returns memory of so many bytes for the answer, for callers that use theirs again. It is called once something was found. */
+  readonly allocate?: ((bytes: number) => Uint8Array) | undefined;
   /** Ends the wait behind other reads of the disk, with `CLORTHO_ABORTED`. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -182,29 +177,21 @@ function diskCache({
     return length === 0 ? [] : keys;
   };
 
-  const cut = (key: PageKey, offset: number, length: number): PageRange => {
-    const from = key.page * pageBytes;
-    return [Math.max(0, offset - from), Math.min(key.length, offset + length - from)];
-  };
-
-  const lookUp = async (
-    key: PageKey,
-    offset: number,
-    length: number,
-    signal: AbortSignal | undefined,
-  ): Promise<Uint8Array | undefined> => {
-    const [start, end] = cut(key, offset, length);
+  const takeQueued = (key: PageKey, answer: Answer): boolean => {
     const queued = writer.find(key);
-    // Not `slice`: on a Buffer, which a fetch may return, that is a view.
-    return queued === undefined
-      ? await store.read(key, start, end, signal)
-      : copyBytes(queued.subarray(start, end));
+    if (queued !== undefined) answer.takeFrom(key, queued);
+    return queued !== undefined;
   };
 
-  const count = (parts: readonly (Uint8Array | undefined)[]): void => {
-    for (const part of parts) {
-      if (part === undefined) misses += 1;
-      else hits += 1;
+  const lookUp = (key: PageKey, answer: Answer, signal: AbortSignal | undefined): Promise<boolean> =>
+    takeQueued(key, answer)
+      ? Promise.resolve(true)
+      : store.read(key, answer.rangeOf(key), (bytes) => answer.take(key, bytes), signal);
+
+  const count = (found: readonly boolean[]): void => {
+    for (const isFound of found) {
+      if (isFound) hits += 1;
+      else misses += 1;
     }
   };
 
@@ -233,34 +220,33 @@ function diskCache({
   return {
     async get(object, offset, length, options) {
       const keys = keysOf(object, offset, length);
-      const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length, options?.signal)));
-      const isWhole = parts.every((part) => part !== undefined);
-      if (isWhole || options?.willRead !== true) count(parts);
-      return isWhole ? joined(parts) : undefined;
+      const answer = new Answer(offset, length, pageBytes, options?.allocate);
+      const found = await Promise.all(keys.map((key) => lookUp(key, answer, options?.signal)));
+      const isWhole = !found.includes(false);
+      if (isWhole || options?.willRead !== true) count(found);
+      return isWhole ? answer.bytes : undefined;
     },
     async read(object, offset, length, fetch, signal) {
       const keys = keysOf(object, offset, length);
-      const parts = await Promise.all(keys.map((key) => lookUp(key, offset, length, signal)));
-      count(parts);
+      const answer = new Answer(offset, length, pageBytes);
+      const found = await Promise.all(keys.map((key) => lookUp(key, answer, signal)));
+      count(found);
       // Before anything is fetched, for `fetch` may use the cache.
-      const queued = keys.map((key) => writer.find(key));
-      const missing = keys.filter((_, index) => parts[index] === undefined && queued[index] === undefined);
-      const missedOf = (key: PageKey): PageRange => cut(key, offset, length);
+      const missing = keys.filter((key, index) => found[index] === false && !takeQueued(key, answer));
+      if (missing.length === 0) return answer.bytes;
+      const missedOf = (key: PageKey): PageRange => answer.rangeOf(key);
       const isRefused = (): boolean =>
         onlyKnown &&
         missing.length === keys.length &&
         !keys.some(loader.isUnderWay) &&
         store.refuses(keys, missedOf);
-      if (missing.length > 0 && (!access.canWrite() || isRefused()))
+      if (!access.canWrite() || isRefused())
         return copyBytes(await abortable(loader.pass(object.name, fetch, offset, length, signal), signal));
       const flights = loader.load(missing, fetch, onlyKnown ? missedOf : () => undefined, signal);
-      const whole = keys.map(async (key, index) => {
-        const payload = queued[index] ?? flights[missing.indexOf(key)]?.payload;
-        return (
-          parts[index] ?? copyBytes(((await payload) as Uint8Array).subarray(...cut(key, offset, length)))
-        );
-      });
-      return joined(await Promise.all(whole));
+      await Promise.all(
+        flights.map(async ({ payload }, at) => answer.takeFrom(missing[at] as PageKey, await payload)),
+      );
+      return answer.bytes;
     },
     async put(object, offset, bytes) {
       const whole = keysOf(object, offset, bytes.length).filter((key) => {
@@ -313,11 +299,6 @@ function diskCache({
       return this.close();
     },
   };
-}
-
-function joined(parts: readonly Uint8Array[]): Uint8Array {
-  if (parts.length === 0) return EMPTY_BYTES;
-  return parts.length === 1 ? (parts[0] as Uint8Array) : concatBytes(parts);
 }
 
 async function keptBytes(

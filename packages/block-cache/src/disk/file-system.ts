@@ -34,7 +34,6 @@ export interface CacheFileSystem {
 }
 
 const open = promisify(fs.open);
-const read = promisify(fs.read);
 const write = promisify(fs.write);
 const stat = promisify(fs.fstat);
 const close = promisify(fs.close);
@@ -44,8 +43,12 @@ export const systemFiles: CacheFileSystem = boundedFiles({
   async open(path, flags) {
     const descriptor = await open(path, flags);
     return {
-      read: async (target, position) =>
-        (await read(descriptor, target, 0, target.length, position)).bytesRead,
+      read: (target, position) =>
+        new Promise((resolve, reject) => {
+          fs.read(descriptor, target, 0, target.length, position, (error, bytes) =>
+            error ? reject(error) : resolve(bytes),
+          );
+        }),
       write: async (bytes, position) =>
         (await write(descriptor, bytes, 0, bytes.length, position)).bytesWritten,
       links: async () => (await stat(descriptor)).nlink,

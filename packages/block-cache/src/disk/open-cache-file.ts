@@ -17,7 +17,8 @@
 import { join } from 'node:path';
 import { ClorthoError, equalBytes, type Random, throwIfAborted } from '@clortho/base';
 import { type CacheFileSystem, isSystemError } from './file-system.ts';
-import { BLOCK_BYTES, encodeFileHeader, type Geometry, isFileHeader } from './geometry.ts';
+import { encodeFileHeader, type Geometry, isFileHeader } from './geometry.ts';
+import { SECTOR_BYTES } from './sectors.ts';
 import { type FileIo, type SharedFile, sharedFile } from './shared-file.ts';
 
 const NAME = 'pages.clortho-cache';
@@ -88,7 +89,7 @@ async function openExisting(files: CacheFileSystem, path: string): Promise<Share
 }
 
 async function readHeader(file: SharedFile): Promise<{ readonly found: Uint8Array; readonly links: number }> {
-  const bytes = new Uint8Array(BLOCK_BYTES);
+  const bytes = new Uint8Array(SECTOR_BYTES);
   try {
     return await file.use(async (io) => {
       const found = bytes.subarray(0, await io.read(bytes, 0));

@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import { type Clock, ClorthoError, type Random, systemClock, systemRandom } from '@clortho/base';
 import { type DiskAccess, type DiskCacheEvent, diskAccess } from './disk-access.ts';
 import { type CacheFileSystem, systemFiles } from './file-system.ts';
-import { CHUNK_BYTES, geometryOf, PAGE_BYTES_MAX } from './geometry.ts';
+import { geometryOf } from './geometry.ts';
 import { openCacheFile, removeCacheFile } from './open-cache-file.ts';
 import { noPages, type PageStore, pageStore } from './page-store.ts';
 import { systemIdleMs } from './slowness.ts';
@@ -18,7 +18,7 @@ export interface DiskCacheOptions {
   readonly directory: string;
   /** The most that the cache file may take, in bytes. Too little for one page caches nothing and leaves no file. */
   readonly bytesMax: number;
-  /** The unit of caching and fetching: a multiple of 16 KiB up to 4 MiB; 256 KiB by default. */
+  /** The unit of caching and fetching: from 16 KiB to 4 MiB; 256 KiB by default. */
   readonly pageBytes?: number | undefined;
   /**
    * Which pages a full cache takes in when `read` fetched them: those that were missed before, so that a scan neither
@@ -54,6 +54,8 @@ export interface CachePages {
   readonly onlyKnown: boolean;
 }
 
+const PAGE_BYTES_MIN = 16 * 1024;
+const PAGE_BYTES_MAX = 4 * 1024 * 1024;
 const ADMISSIONS = ['second-miss', 'always'];
 
 /**
@@ -82,13 +84,7 @@ export async function openPages(options: DiskCacheOptions): Promise<CachePages> 
   requireInteger('failuresMax', failuresMax, 1);
   requireInteger('pauseMs', pauseMs, 0);
   requireInteger('slowMs', slowMs, 1);
-  requireInteger('pageBytes', pageBytes, CHUNK_BYTES, PAGE_BYTES_MAX);
-  if (pageBytes % CHUNK_BYTES !== 0) {
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `a page is whole chunks of ${CHUNK_BYTES}: pageBytes=${pageBytes}`,
-    );
-  }
+  requireInteger('pageBytes', pageBytes, PAGE_BYTES_MIN, PAGE_BYTES_MAX);
   if (!ADMISSIONS.includes(admission)) {
     const facts = `admission=${admission} choices=${ADMISSIONS.join(', ')}`;
     throw new ClorthoError('CLORTHO_INVALID', `the option has no such choice: ${facts}`);

@@ -8,10 +8,13 @@
  * - A name is never used for other bytes, so a page is never stale: what bears its name is right or damaged.
  * - A page is as long as `pageBytes`, or as what is left of its object.
  */
-import { ClorthoError, encodeUtf8, type Hash64, hashBytes } from '@clortho/base';
+import { hash } from 'node:crypto';
+import { ClorthoError } from '@clortho/base';
 
 /** The longest name of an object in bytes of UTF-8, the same as of a key of an object store. */
-export const NAME_BYTES_MAX = 1024;
+const NAME_BYTES_MAX = 1024;
+/** So much of its digest names an object on disk; two words behind that say where its pages lie. */
+export const DIGEST_BYTES = 20;
 
 /** An immutable object whose ranges are cached. */
 export interface CachedObject {
@@ -24,8 +27,8 @@ export interface CachedObject {
 /** One page of an object. */
 export interface PageKey {
   readonly object: CachedObject;
-  /** The UTF-8 of the object's name. */
-  readonly name: Uint8Array;
+  /** The SHA-256 of the object's length and name, a character for each byte. */
+  readonly digest: string;
   /** Its number: it begins at `page * pageBytes` of the object. */
   readonly page: number;
   /** How many bytes it has. */
@@ -51,38 +54,45 @@ export type Missed = PageRange | 'nothing';
  */
 export function pageKeys(object: CachedObject, start: number, end: number, pageBytes: number): PageKey[] {
   const { name, bytes } = object;
-  const utf8 = encodeUtf8(name);
-  if (utf8.length === 0 || utf8.length > NAME_BYTES_MAX) {
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `a name has 1 to ${NAME_BYTES_MAX} bytes: bytes=${utf8.length}`,
-    );
-  }
+  checkName(name);
   const isRange =
     [bytes, start, end].every(Number.isSafeInteger) && start >= 0 && start <= end && end <= bytes;
   if (!isRange || bytes / pageBytes > 2 ** 32) {
     const facts = `object=${name} bytes=${bytes} start=${start} end=${end}`;
     throw new ClorthoError('CLORTHO_INVALID', `a range lies within its object: ${facts}`);
   }
-  const hash: Hash64 = { low: 0, high: 0 };
-  hashBytes(utf8, 0, utf8.length, hash);
+  // As bytes it would need memory of its own, and take three times as long.
+  const digest = hash('sha256', `${bytes} ${name}`, 'binary');
   const keys: PageKey[] = [];
   for (let page = Math.floor(start / pageBytes); page * pageBytes < end; page += 1) {
     keys.push({
       object,
-      name: utf8,
+      digest,
       page,
       length: Math.min(pageBytes, bytes - page * pageBytes),
-      place: hash.low + page,
-      tag: tagOf(hash.high, page),
+      place: wordOf(digest, DIGEST_BYTES) + page,
+      tag: tagOf(wordOf(digest, DIGEST_BYTES + 4), page),
       id: `${page}:${name}`,
     });
   }
   return keys;
 }
 
+function checkName(name: string): void {
+  if (!name.isWellFormed()) throw new ClorthoError('CLORTHO_INVALID', 'a name has a lone surrogate');
+  const bytes = Buffer.byteLength(name);
+  if (bytes === 0 || bytes > NAME_BYTES_MAX)
+    throw new ClorthoError('CLORTHO_INVALID', `a name has 1 to ${NAME_BYTES_MAX} bytes: bytes=${bytes}`);
+}
+
+function wordOf(digest: string, at: number): number {
+  let word = 0;
+  for (let index = 3; index >= 0; index -= 1) word = word * 256 + digest.charCodeAt(at + index);
+  return word;
+}
+
 // Both multipliers are odd, so that neighbours differ; 0 means that a slot is free.
-function tagOf(high: number, page: number): number {
-  const mixed = Math.imul(high ^ Math.imul(page, 0x9e3779b1), 0x85ebca6b);
+function tagOf(word: number, page: number): number {
+  const mixed = Math.imul(word ^ Math.imul(page, 0x9e3779b1), 0x85ebca6b);
   return (mixed ^ (mixed >>> 15)) >>> 0 || 1;
 }

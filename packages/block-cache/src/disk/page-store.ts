@@ -1,23 +1,22 @@
 /**
  * Pages on disk: finds them by their tags, believes only what they say of themselves, and decides what goes.
  *
- *     read:   tags of the set in memory ---> header and chunks of the slot --identity, checksums--> the bytes
+ *     read:   tags of the set in memory ---> sectors of the slot ----------identity, checksums--> the bytes
  *               '--none is right--> the tags on disk, others may have written ---> the same --none is right--> miss
- *     write:  take a way --> no tag, page, header, tag
+ *     write:  take a way --> no tag, sectors, tag
  *
  * The order of the writes only tells half a write from damage. What is right does not depend on it: a slot is judged by what
  * is in it, at every read. So nothing is ever flushed, several processes may write at once, and opening reads nothing.
  *
  * Invariants:
- * - What `read` returns has matched the name, the range and the checksums of the page.
+ * - What `read` shows has matched the digest of the object, the numbers of the page and its sectors, and their checksums.
  * - A tag is a hint: a wrong one costs a read, a lost one a page. Tags are removed from disk only when they were just
  *   read, if they can be, and did not hold, because the way may have gone to another page, of another process.
  * - A slot of which a read was given up is left alone until that ends well after all, or the slot is written.
  */
-import { type Clock, unfilledMemory } from '@clortho/base';
+import type { Clock } from '@clortho/base';
 import type { DiskAccess } from './disk-access.ts';
-import { BLOCK_BYTES, CHUNK_BYTES, type Geometry, slotPosition, tagPosition } from './geometry.ts';
-import { areChunksIntact, decodePageHeader, encodePageHeader, pageHeaderBytes } from './page-header.ts';
+import { type Geometry, slotPosition, tagPosition } from './geometry.ts';
 import type { Missed, PageKey, PageRange } from './page-key.ts';
 import {
   canWarm,
@@ -35,7 +34,7 @@ import {
   takeWay,
   turnAway,
 } from './page-set.ts';
-import type { FileIo } from './shared-file.ts';
+import { checkSectors, encodeSectors, joinSectors, type NoPage, storedRange } from './sectors.ts';
 
 /** Counters of a {@link PageStore}. */
 export interface PageCounters {
@@ -47,11 +46,14 @@ export interface PageCounters {
   damaged: number;
 }
 
+/** Is shown bytes, a view that is gone when it returns. */
+export type TakeBytes = (bytes: Uint8Array) => void;
+
 /** See the module. */
 export interface PageStore {
   readonly counters: Readonly<PageCounters>;
-  /** Returns `[start, end)` of a page, bytes that are the caller's, or `undefined`. `signal` ends the wait for the disk, with `CLORTHO_ABORTED`. */
-  read(key: PageKey, start: number, end: number, signal?: AbortSignal): Promise<Uint8Array | undefined>;
+  /** Tells whether a range of a page is there; then `take` was called once. `signal` ends the wait for the disk, with `CLORTHO_ABORTED`. */
+  read(key: PageKey, range: PageRange, take: TakeBytes, signal?: AbortSignal): Promise<boolean>;
   /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for. */
   hasRoomFor(key: PageKey, signal?: AbortSignal): Promise<boolean>;
   /** Tells whether none of these pages, of which ranges were just missed, would be taken in. Then these misses are remembered. */
@@ -78,6 +80,9 @@ export interface PageStoreOptions {
   readonly onDamage: () => void;
 }
 
+/** As many as reads and writes of pages are under way, as a rule. */
+const SPARE_SLOTS_MAX = 8;
+
 /** Returns the pages of the file behind `access`. */
 export function pageStore(
   geometry: Geometry,
@@ -93,6 +98,13 @@ export function pageStore(
 
   /** Positions of slots of which a read was given up. */
   const stuck = new Set<number>();
+
+  /** Memory for sectors. A call that fails, or is given up, keeps its own. */
+  const spare: Buffer[] = [];
+  const takeMemory = (): Buffer => spare.pop() ?? Buffer.allocUnsafeSlow(geometry.slotBytes);
+  const giveMemory = (memory: Buffer): void => {
+    if (spare.length < SPARE_SLOTS_MAX) spare.push(memory);
+  };
 
   const setOf = (key: PageKey): number => key.place % sets;
   const positionOf = (key: PageKey, way: number): number => slotPosition(geometry, setOf(key), way);
@@ -113,24 +125,32 @@ export function pageStore(
     key: PageKey,
     way: number,
     range: PageRange,
+    take: TakeBytes,
     signal: AbortSignal | undefined,
-  ): Promise<SlotContents | 'not read' | undefined> => {
+  ): Promise<'found' | NoPage | 'failed' | 'not read'> => {
     const position = positionOf(key, way);
+    const [start, end] = storedRange(range);
     const read = { hasBegun: false, isUnderWay: false };
-    const contents = await access.readingPage(async (io) => {
+    const sectors = await access.readingPage(async (io) => {
       read.hasBegun = true;
       read.isUnderWay = true;
       try {
-        const contents = await readContents(io, position, key, range);
+        const memory = takeMemory();
+        const bytes = await io.read(memory.subarray(0, end - start), position + start);
         stuck.delete(position);
-        counters.bytesRead += contents.bytesRead;
-        return contents;
+        counters.bytesRead += bytes;
+        return { memory, bytes };
       } finally {
         read.isUnderWay = false;
       }
     }, signal);
     if (read.isUnderWay) stuck.add(position); // It was given up.
-    return read.hasBegun ? contents : 'not read';
+    if (sectors === undefined) return read.hasBegun ? 'failed' : 'not read';
+    const stored = sectors.memory.subarray(0, sectors.bytes);
+    const wrong = checkSectors(key, range, stored);
+    if (wrong === undefined) take(joinSectors(range, stored));
+    giveMemory(sectors.memory);
+    return wrong ?? 'found';
   };
 
   const disown = async (set: PageSet, key: PageKey, way: number): Promise<void> => {
@@ -148,27 +168,28 @@ export function pageStore(
     set: PageSet,
     key: PageKey,
     range: PageRange,
+    take: TakeBytes,
     isFresh: boolean,
     signal: AbortSignal | undefined,
   ): Promise<Found> => {
     for (let way = set.tags.indexOf(key.tag); way >= 0; way = set.tags.indexOf(key.tag, way + 1)) {
       if (stuck.has(positionOf(key, way))) return 'failed';
-      const contents = await readSlot(key, way, range, signal);
+      const contents = await readSlot(key, way, range, take, signal);
       if (contents === 'not read') return 'failed';
-      if (contents === undefined) {
+      if (contents === 'failed') {
         // A bad spot of the disk is left alone from now on, unless it is all of it.
         if (access.canRead() && !access.isStalled) await disown(set, key, way);
         return 'failed';
       }
-      if (contents.bytes !== undefined) {
+      if (contents === 'found') {
         countUse(set, way);
-        return contents.bytes;
+        return contents;
       }
       if (!isFresh || set.tags[way] !== key.tag) {
         freeWay(set, way, key.tag);
         continue;
       }
-      if (contents.isDamaged) {
+      if (contents === 'damaged') {
         counters.damaged += 1;
         onDamage();
       }
@@ -184,12 +205,12 @@ export function pageStore(
   ): Promise<boolean> => {
     const tagAt = tagPosition(geometry, setOf(key), way);
     const position = positionOf(key, way);
-    const header = encodePageHeader(key, payload);
     stuck.delete(position);
     const done = await access.writing(async (io) => {
       if (evicted) await io.write(encodeTag(0), tagAt);
-      await io.write(payload, position + BLOCK_BYTES);
-      await io.write(header, position);
+      const memory = takeMemory();
+      await io.write(encodeSectors(key, payload, memory), position);
+      giveMemory(memory);
       await io.write(encodeTag(key.tag), tagAt);
       return true;
     });
@@ -198,16 +219,15 @@ export function pageStore(
 
   return {
     counters,
-    async read(key, start, end, signal) {
+    async read(key, range, take, signal) {
       const set = known.get(setOf(key)) ?? (await refresh(setOf(key), signal));
-      if (set === undefined) return undefined;
-      const range = [start, end] as const;
-      let found = await readFrom(set, key, range, false, signal);
+      if (set === undefined) return false;
+      let found = await readFrom(set, key, range, take, false, signal);
       if (found === 'absent') {
         const fresh = await refresh(setOf(key), signal);
-        found = fresh === undefined ? 'failed' : await readFrom(fresh, key, range, true, signal);
+        found = fresh === undefined ? 'failed' : await readFrom(fresh, key, range, take, true, signal);
       }
-      return typeof found === 'string' ? undefined : found;
+      return found === 'found';
     },
     async hasRoomFor(key, signal) {
       const set = await refresh(setOf(key), signal);
@@ -247,7 +267,7 @@ export function pageStore(
       }
       settleWay(set, taken.way, key.tag);
       counters.written += 1;
-      counters.bytesWritten += BLOCK_BYTES + payload.length;
+      counters.bytesWritten += storedRange([0, payload.length])[1];
       if (isWanted()) return true;
       await disown(set, key, taken.way);
       return false;
@@ -270,7 +290,7 @@ export function pageStore(
 export function noPages(): PageStore {
   return {
     counters: noCounts(),
-    read: () => Promise.resolve(undefined),
+    read: () => Promise.resolve(false),
     hasRoomFor: () => Promise.resolve(false),
     refuses: () => false,
     write: () => Promise.resolve(false),
@@ -278,42 +298,7 @@ export function noPages(): PageStore {
   };
 }
 
-type Found = Uint8Array | 'absent' | 'failed';
-
-interface SlotContents {
-  /** The range asked for, if it is to be believed. */
-  readonly bytes: Uint8Array | undefined;
-  readonly isDamaged: boolean;
-  readonly bytesRead: number;
-}
-
-async function readContents(
-  io: FileIo,
-  position: number,
-  key: PageKey,
-  [start, end]: PageRange,
-): Promise<SlotContents> {
-  const firstChunk = Math.floor(start / CHUNK_BYTES);
-  const from = firstChunk * CHUNK_BYTES;
-  const to = Math.min(Math.ceil(end / CHUNK_BYTES) * CHUNK_BYTES, key.length);
-  const header = new Uint8Array(pageHeaderBytes(key));
-  const chunks = new Uint8Array(unfilledMemory(to - from));
-  const [headerRead, chunksRead] = await Promise.all([
-    io.read(header, position),
-    io.read(chunks, position + BLOCK_BYTES + from),
-  ]);
-  const bytesRead = headerRead + chunksRead;
-  if (headerRead < header.length) return { bytes: undefined, isDamaged: true, bytesRead };
-  const found = decodePageHeader(key, header);
-  if (found === 'other') return { bytes: undefined, isDamaged: false, bytesRead };
-  const isIntact =
-    found !== 'damaged' && chunksRead === chunks.length && areChunksIntact(found.sums, firstChunk, chunks);
-  return {
-    bytes: isIntact ? chunks.subarray(start - from, end - from) : undefined,
-    isDamaged: !isIntact,
-    bytesRead,
-  };
-}
+type Found = 'found' | 'absent' | 'failed';
 
 function noCounts(): PageCounters {
   return { written: 0, bytesWritten: 0, bytesRead: 0, evictions: 0, refused: 0, damaged: 0 };

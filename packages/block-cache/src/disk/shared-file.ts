@@ -4,8 +4,7 @@
  * A descriptor that is closed under a task may be another file a moment later, and the task would write into that.
  *
  * Invariants:
- * - The file is closed once, after `close` was called and every task and every read and
- *   write has ended; no task begins after that call.
+ * - The file is closed once, after `close` was called and every task has ended; no task begins after that call.
  * - A read is whole or ends where the file does; a write is whole.
  */
 import { ClorthoError, invariant } from '@clortho/base';
@@ -25,7 +24,7 @@ export interface FileIo {
 export interface SharedFile {
   readonly isWritable: boolean;
   readonly isClosed: boolean;
-  /** Runs a task that uses the file. */
+  /** Runs a task that uses the file, and ends no sooner than its calls. */
   use<T>(task: (io: FileIo) => Promise<T>): Promise<T>;
   /** Lets no further task begin, and resolves once the file is closed. Closing twice is closing once. */
   close(): Promise<void>;
@@ -41,12 +40,7 @@ export function sharedFile(file: CacheFile, isWritable: boolean): SharedFile {
     tasks -= 1;
     if (tasks === 0) onRest?.();
   };
-  const track = <T>(running: Promise<T>): Promise<T> => {
-    tasks += 1;
-    running.then(end, end);
-    return running;
-  };
-  const io = ioOf(file, track);
+  const io = ioOf(file);
   const closeAfterTasks = async (): Promise<void> => {
     while (tasks > 0)
       await new Promise<void>((resolve) => {
@@ -59,9 +53,12 @@ export function sharedFile(file: CacheFile, isWritable: boolean): SharedFile {
     get isClosed() {
       return closed !== undefined;
     },
-    async use(task) {
+    use(task) {
       invariant(closed === undefined, 'a closed file is not used');
-      return track(task(io));
+      const running = task(io);
+      tasks += 1;
+      running.then(end, end);
+      return running;
     },
     close() {
       closed ??= closeAfterTasks();
@@ -70,18 +67,17 @@ export function sharedFile(file: CacheFile, isWritable: boolean): SharedFile {
   };
 }
 
-// A task that failed may have left other reads behind, so these are waited for as well.
-function ioOf(file: CacheFile, track: <T>(running: Promise<T>) => Promise<T>): FileIo {
+function ioOf(file: CacheFile): FileIo {
   return {
     links: () => file.links(),
-    read: (target, position) => track(readFully(file, target, position)),
-    write: (bytes, position) => track(writeFully(file, bytes, position)),
+    read: (target, position) => readFully(file, target, position),
+    write: (bytes, position) => writeFully(file, bytes, position),
   };
 }
 
 async function readFully(file: CacheFile, target: Uint8Array, position: number): Promise<number> {
   for (let filled = 0; filled < target.length; ) {
-    const bytes = await file.read(target.subarray(filled), position + filled);
+    const bytes = await file.read(filled === 0 ? target : target.subarray(filled), position + filled);
     if (bytes === 0) return filled;
     filled += bytes;
   }

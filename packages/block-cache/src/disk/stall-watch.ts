@@ -69,7 +69,8 @@ export function stallWatch(clock: Clock): StallWatch {
           call.reject = undefined;
           if (!calls.delete(call)) late -= 1;
         };
-        running.finally(end).then(resolve, reject);
+        running.then(end, end);
+        running.then(resolve, reject);
         lookLater();
       }),
     close: () => closing.abort(),

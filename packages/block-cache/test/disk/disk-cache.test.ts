@@ -75,7 +75,7 @@ describe('ranges', () => {
     });
   });
 
-  it('of the longest name and the largest page fit the header', async () => {
+  it('of the longest name and the largest page are kept', async () => {
     const large = objectOf('é'.repeat(512), 4 * 1024 * 1024);
     const { cache } = await opened(0, { bytesMax: 10 * 1024 * 1024, pageBytes: 4 * 1024 * 1024 });
     const bytes = bytesOf(large, 0, large.bytes);
@@ -88,8 +88,46 @@ describe('ranges', () => {
     const { cache, files } = await opened(0, { bytesMax: 4 * 1024 * 1024, pageBytes: 1024 * 1024 });
     await cache.put(large, 0, bytesOf(large, 0, large.bytes));
     const before = files.bytesRead;
+    let calls = 0;
+    files.fault = () => void (calls += 1);
     await cache.get(large, 500_000, 1000);
-    expect(files.bytesRead - before).toBeLessThan(PAGE + 1024);
+    expect([calls, files.bytesRead - before]).toEqual([1, 4096]);
+  });
+
+  it('come from pages of any size', async () => {
+    for (const pageBytes of [PAGE + 1, 5 * 4064, 5 * 4064 + 1]) {
+      const { cache } = await opened(16, { pageBytes });
+      await cache.put(object, 0, bytesOf(object, 0, object.bytes));
+      expectBytes(await cache.get(object, 7, object.bytes - 9), bytesOf(object, 7, object.bytes - 9));
+    }
+  });
+
+  it('come in the memory of the caller, who is asked for it once, and not for a miss', async () => {
+    const { cache } = await opened(16);
+    const given: Uint8Array[] = [];
+    const allocate = (bytes: number): Uint8Array =>
+      given[given.push(new Uint8Array(bytes + 9).subarray(9)) - 1] as Uint8Array;
+    expect(await cache.get(object, 5, 2 * PAGE, { allocate })).toBeUndefined();
+    await cache.put(object, 0, bytesOf(object, 0, object.bytes));
+    const found = await cache.get(object, 5, 2 * PAGE, { allocate });
+    expectBytes(found, bytesOf(object, 5, 2 * PAGE));
+    expect([given.length, given[0] === found]).toEqual([1, true]);
+  });
+
+  it('are not written over by a read that was given up, and ends after all', async () => {
+    const { cache, files, clock } = await opened(16);
+    await cache.put(object, 0, bytesOf(object, 0, object.bytes));
+    const gate = gateAt('read', files);
+    const late = cache.get(object, 0, 100);
+    await clock.pass(2500);
+    expect(await late).toBeUndefined();
+    const second = gateAt('read', files);
+    const next = cache.get(object, PAGE, 100);
+    await second.reached;
+    second.open();
+    gate.open();
+    expectBytes(await next, bytesOf(object, PAGE, 100));
+    expect(cache.stats().damaged).toBe(0);
   });
 });
 
@@ -371,24 +409,6 @@ describe('closing', () => {
     await close;
     expect(cache.stats().failures).toBe(0);
     expect(files.openFiles).toBe(0);
-  });
-
-  it('waits for what a failed read left behind', async () => {
-    const { cache, files } = await opened(16);
-    await cache.put(object, 0, bytesOf(object, 0, object.bytes));
-    // The read of the header fails, that of the page is held back.
-    files.fault = (call, position) => (call === 'read' && position === 8192 ? 'EIO' : undefined);
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
-    let reads = 0;
-    files.gate = (call) => (call === 'read' && (reads += 1) === 2 ? held : Promise.resolve());
-    expect(await cache.get(object, 0, PAGE)).toBeUndefined();
-    const close = cache.close();
-    await new Promise(setImmediate);
-    expect(files.openFiles).toBe(1);
-    release();
-    await close;
-    expect([files.openFiles, files.usesAfterClose]).toEqual([0, 0]);
   });
 
   it('is said to those who come later', async () => {

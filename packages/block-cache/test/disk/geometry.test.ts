@@ -11,7 +11,6 @@ import {
   slotPosition,
   tagPosition,
 } from '../../src/disk/geometry.ts';
-import { PAGE_HEADER_BYTES_MAX } from '../../src/disk/page-header.ts';
 import { openDiskCache } from '../../src/index.ts';
 import { bytesOf, expectBytes, objectOf, opened, PAGE } from './fixture.ts';
 import { MemoryFiles } from './memory-files.ts';
@@ -22,19 +21,19 @@ describe('any budget and page size', () => {
   it('have a layout within the budget that wastes little of it', () => {
     const budget = fc.oneof(fc.nat(10_000_000), fc.integer({ min: 0, max: 2 ** 50 }));
     fc.assert(
-      fc.property(budget, fc.integer({ min: 1, max: 256 }), (bytesMax, chunks) => {
-        const pageBytes = chunks * PAGE;
+      fc.property(budget, fc.integer({ min: PAGE, max: 256 * PAGE }), (bytesMax, pageBytes) => {
+        const slotBytes = 4096 * Math.ceil(pageBytes / 4064);
         const geometry = geometryOf(bytesMax, pageBytes);
         if (geometry === undefined) {
-          expect(bytesMax).toBeLessThan(3 * 4096 + pageBytes + 4);
+          expect(bytesMax).toBeLessThan(8192 + slotBytes + 4);
           return;
         }
         const { sets, ways, slotsOffset, fileBytes } = geometry;
         expect(fileBytes).toBeLessThanOrEqual(bytesMax);
         expect(ways).toBeLessThanOrEqual(256);
         expect(tagPosition(geometry, sets - 1, ways - 1) + 4).toBeLessThanOrEqual(slotsOffset);
-        expect(slotPosition(geometry, sets - 1, ways - 1) + 4096 + pageBytes).toBe(fileBytes);
-        const slots = Math.floor((bytesMax - 8192) / (4096 + pageBytes + 4));
+        expect(slotPosition(geometry, sets - 1, ways - 1) + slotBytes).toBe(fileBytes);
+        const slots = Math.floor((bytesMax - 8192) / (slotBytes + 4));
         expect(sets * ways).toBeGreaterThan(slots - sets);
       }),
     );
@@ -54,7 +53,6 @@ describe('any budget and page size', () => {
       }
       expect(isFileHeader(header.subarray(0, 23))).toBe(false);
     }
-    expect(PAGE_HEADER_BYTES_MAX).toBeLessThanOrEqual(4096);
   });
 });
 
@@ -63,19 +61,20 @@ describe('the example of FORMAT.md', () => {
     const { cache, files } = await opened(0, { bytesMax: 100_000 });
     await cache.put(objectOf('sst/01.sst', 20_000), 0, new Uint8Array(20_000).fill(0x61));
     const { content } = files;
-    expect(hex(content.subarray(0, 24))).toBe('434c6463b4aa6da801000000004000000400000001000000');
-    expect(hex(content.subarray(4096, 4096 + 16))).toBe('07e96bd927cb7f0f0000000000000000');
-    expect(hex(content.subarray(8192, 8192 + 42))).toBe(
-      '434c7067c3aa011e0000000000400000204e0000000000000a000100fb44eeeb7373742f30312e737374',
-    );
-    expect(hex(content.subarray(8192 + 20480, 8192 + 20480 + 42))).toBe(
-      '434c706720d80d9d01000000200e0000204e0000000000000a000100bfd3947c7373742f30312e737374',
-    );
+    expect(hex(content.subarray(0, 24))).toBe('434c6463461ea58102000000004000000400000001000000');
+    expect(hex(content.subarray(4096, 4096 + 16))).toBe('cd52217752b9cca50000000000000000');
+    const digest = 'f95d9bf6c572e765bf09cfa80574edb2b9e5fff4';
+    expect([8192, 24_576, 28_672].map((at) => hex(content.subarray(at, at + 36)))).toEqual([
+      `27b4b926${digest}000000000000000061616161`,
+      `a3807bd4${digest}000000000400000061616161`,
+      `be79f796${digest}010000000000000061616161`,
+    ]);
+    expect(content.length).toBe(32_768);
   });
 });
 
 describe('opening', () => {
-  it('reads one block however many pages there are, and the first lookup one set of tags', async () => {
+  it('reads one sector however many pages there are, and the first lookup one set of tags', async () => {
     const files = new MemoryFiles();
     const bytesMax = 60_000_000;
     const options = { bytesMax, queueBytesMax: bytesMax };
@@ -88,7 +87,7 @@ describe('opening', () => {
     const { cache } = await opened(0, options, files);
     expect(files.bytesRead).toBe(4096);
     expect(await cache.get(object, 2000 * PAGE, 10)).toBeDefined();
-    expect(files.bytesRead).toBeLessThanOrEqual(4096 + 4 * 256 + 4096 + PAGE);
+    expect(files.bytesRead).toBeLessThanOrEqual(4096 + 4 * 256 + 4096);
     await cache.close();
   });
 

@@ -167,7 +167,7 @@ describe('any one damage', () => {
     for (const each of objects.slice(0, 4)) await cache.put(each, 0, bytesOf(each, 0, each.bytes));
     await cache.close();
     const pristine = files.content.slice();
-    // Every byte of the first slot's header and of the tags, and some of everything.
+    // Every byte of the first sector's header and of the tags, and some of everything.
     const places = new Set<number>();
     for (let at = 4096; at < 4096 + 64; at += 1) places.add(at);
     for (let at = 8192; at < 8192 + 64; at += 1) places.add(at);

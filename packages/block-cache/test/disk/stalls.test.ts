@@ -150,7 +150,7 @@ describe('a disk that is slow', () => {
       await cache.put(object, 0, all);
       slow(files, clock, 200);
       const stop = new AbortController();
-      const getAll = () => Promise.all(Array.from({ length: 9 }, () => cache.get(object, 0, 10)));
+      const getAll = () => Promise.all(Array.from({ length: 12 }, () => cache.get(object, 0, 10)));
       const gets = getAll();
       const leaving = cache.get(object, 0, 10, { signal: stop.signal }).catch((error: unknown) => error);
       await clock.pass(afterMs);
