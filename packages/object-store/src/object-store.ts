@@ -33,6 +33,11 @@ export interface GetOptions extends CallOptions {
    * will do, and a few are enough; `''` by default.
    */
   readonly lane?: string | undefined;
+  /**
+   * Returns memory of so many bytes for the answer, for callers that use theirs again. A store need not call it, and calls it anew for each attempt:
+   * what it does not return as the answer it may still be writing to.
+   */
+  readonly allocate?: ((bytes: number) => Uint8Array) | undefined;
 }
 
 /** Options of {@link ObjectStore.list}. */

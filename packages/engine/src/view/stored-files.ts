@@ -20,9 +20,10 @@
 import { abortable, type Clock, ClorthoError, isClorthoError, shared } from '@clortho/base';
 import type { DiskCache, DiskCacheStats, FetchRange } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
-import type { ObjectStore } from '@clortho/object-store';
+import type { GetOptions, ObjectStore } from '@clortho/object-store';
 import { finishesWithin } from '../finishes-within.ts';
 import type { StoreEvent } from '../options.ts';
+import { SpareMemory } from './spare-memory.ts';
 
 /** Which object, and how long it is; or the content, if there is no object. */
 export type StoredFile = Pick<FileEntry, 'id' | 'bytes' | 'content'>;
@@ -73,6 +74,7 @@ export class StoredFiles {
   /** Files that are being removed from disk: who wants them meanwhile goes round it. */
   readonly #leaving = new Set<string>();
   readonly #close = new AbortController();
+  readonly #spare = new SpareMemory();
   #reads = 0;
 
   /** Borrows the object store, and takes over the disk. */
@@ -126,7 +128,7 @@ export class StoredFiles {
     }
   }
 
-  /** Returns exactly `length` bytes if they lie on this machine, else `undefined`: at once, unless the disk has to be asked. */
+  /** Returns exactly `length` bytes if they lie on this machine, else `undefined`: at once, unless the disk has to be asked. See {@link done}. */
   readNear(
     file: StoredFile,
     offset: number,
@@ -135,10 +137,16 @@ export class StoredFiles {
   ): Promise<Uint8Array | undefined> | undefined {
     const { disk } = this.#context;
     if (file.content !== undefined || this.#leaving.has(file.id)) return undefined;
+    const { allocate } = this.#spare;
     // One that takes nothing in would lack most, and requests for what it lacks would not be joined any more.
     if (disk?.stats().state === 'on')
-      return disk.get(this.#cached(file), offset, length, { willRead: true, signal });
-    return this.isLocal ? this.#get(file.id, offset, length, signal) : undefined;
+      return disk.get(this.#cached(file), offset, length, { willRead: true, allocate, signal });
+    return this.isLocal ? this.#get(file.id, offset, length, signal, { allocate }) : undefined;
+  }
+
+  /** Hears that nobody looks at what {@link readNear} returned any more. */
+  done(bytes: Uint8Array): void {
+    this.#spare.release(bytes);
   }
 
   /** Returns exactly `length` bytes that nobody will ask for again. */
@@ -148,7 +156,7 @@ export class StoredFiles {
     const found = await this.#diskFor(file)?.get(this.#cached(file), offset, length, { signal });
     if (found !== undefined) return { bytes: found, isNear: true, isShared: true };
     return {
-      bytes: await this.#get(file.id, offset, length, signal, MERGE_LANE),
+      bytes: await this.#get(file.id, offset, length, signal, { lane: MERGE_LANE }),
       isNear: false,
       isShared: false,
     };
@@ -241,14 +249,14 @@ export class StoredFiles {
     offset: number,
     length: number,
     signal?: AbortSignal,
-    lane?: string,
+    { lane, allocate }: Pick<GetOptions, 'lane' | 'allocate'> = {},
   ): Promise<Uint8Array> {
     // The object store may be the caller's, and stay open.
     if (this.#close.signal.aborted) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
     const { objects } = this.#context;
     let cause: unknown;
     try {
-      const bytes = await objects.get(objectKey(id), { offset, length, signal, lane });
+      const bytes = await objects.get(objectKey(id), { offset, length, signal, lane, allocate });
       if (bytes.length === length) return bytes;
     } catch (error) {
       if (isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw new VanishedFile(id, error);

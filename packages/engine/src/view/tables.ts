@@ -419,6 +419,7 @@ export class Tables {
     return {
       read: (offset, length, signal) => files.read(file, offset, length, signal),
       readNear: (offset, length, signal) => files.readNear(file, offset, length, signal),
+      done: (bytes) => files.done(bytes),
       mayReadEarly: () => files.mayReadEarly,
       distrust: () => files.distrust(file),
     };

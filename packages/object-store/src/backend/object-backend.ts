@@ -6,7 +6,7 @@
  */
 import { ClorthoError, isBytes, throwIfAborted } from '@clortho/base';
 import { checkKey, checkPrefix } from '../key.ts';
-import type { ObjectCounters, ObjectEntry, ObjectStore } from '../object-store.ts';
+import type { GetOptions, ObjectCounters, ObjectEntry, ObjectStore } from '../object-store.ts';
 
 /** The options of a get, checked and complete. */
 export interface BackendGet {
@@ -14,6 +14,7 @@ export interface BackendGet {
   /** `Infinity` for the rest of the blob. */
   readonly length: number;
   readonly lane: string;
+  readonly allocate: GetOptions['allocate'];
   readonly signal: AbortSignal | undefined;
 }
 
@@ -66,7 +67,13 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
       checkKey(key);
       const offset = checkCount('offset', options?.offset ?? 0);
       const length = options?.length === undefined ? Infinity : checkCount('length', options.length);
-      return backend.get(key, { offset, length, lane: options?.lane ?? '', signal: options?.signal });
+      return backend.get(key, {
+        offset,
+        length,
+        lane: options?.lane ?? '',
+        allocate: options?.allocate,
+        signal: options?.signal,
+      });
     },
     async head(key, options) {
       enter(options?.signal);

@@ -55,7 +55,7 @@ export async function writeDurably(
 }
 
 /**
- * Returns the bytes `[start, end)` of an open file, in memory of their own.
+ * Returns the bytes `[start, end)` of an open file, in memory of their own, or of `allocate`.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT` if the file ends before; what the system throws.
  */
@@ -63,8 +63,9 @@ export async function readRange(
   { path, descriptor }: { readonly path: string; readonly descriptor: number },
   start: number,
   end: number,
+  allocate?: (bytes: number) => Uint8Array,
 ): Promise<Uint8Array> {
-  const bytes = new Uint8Array(unfilledMemory(end - start));
+  const bytes = allocate?.(end - start) ?? new Uint8Array(unfilledMemory(end - start));
   const batch = batches.enter();
   try {
     if (batch !== undefined) await batch;

@@ -149,11 +149,11 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
       });
       return beforeClose(put);
     },
-    async get(key, { offset, length, lane, signal }) {
+    async get(key, { offset, length, lane, allocate, signal }) {
       const endOf = (size: number): number => rangeEnd(key, size, offset, length);
       const read = (): Promise<Uint8Array> => {
         counters.gets += 1;
-        return openFiles.read(key, { offset, endOf, isPart: length !== Infinity });
+        return openFiles.read(key, { offset, endOf, isPart: length !== Infinity, allocate });
       };
       try {
         const bytes = await inPlace(lane, read, signal);

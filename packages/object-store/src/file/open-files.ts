@@ -11,6 +11,7 @@
 import { close, fstatSync, open, type Stats } from 'node:fs';
 import { promisify } from 'node:util';
 import type { Clock } from '@clortho/base';
+import type { GetOptions } from '../object-store.ts';
 import { readRange } from './file-bytes.ts';
 import { isSystemError } from './file-error.ts';
 
@@ -31,6 +32,7 @@ export interface WantedRange {
   endOf(size: number): number;
   /** Whether more of the blob may be asked for soon. */
   readonly isPart: boolean;
+  readonly allocate?: GetOptions['allocate'];
 }
 
 /** A file, as it was when it was opened. */
@@ -58,14 +60,14 @@ export class OpenFiles {
   }
 
   /**
-   * Returns a range of a blob, in memory of its own.
+   * Returns a range of a blob, in memory of its own, or of `allocate`.
    *
    * @throws as {@link readRange} does, and what `endOf` throws.
    */
   async read(key: string, range: WantedRange): Promise<Uint8Array> {
     const file = this.#useKept(key) ?? (await this.#open(key, range.isPart));
     try {
-      return await readRange(file, range.offset, range.endOf(file.opened.size));
+      return await readRange(file, range.offset, range.endOf(file.opened.size), range.allocate);
     } catch (error) {
       if (this.#kept.get(key) === file) this.forget(key);
       throw error;

@@ -32,6 +32,19 @@ test('a missing directory is made by the first put, and only with `create`', asy
   expect(await missing.get('k')).toEqual(bytesOf('v'));
 });
 
+test('a range is read into the memory of a caller who has some', async () => {
+  const store = fileObjectStore(await temporaryDirectory());
+  await store.put('k', bytesOf('0123456789'));
+  const memory = bytesOf('........');
+  const found = await store.get('k', {
+    offset: 7,
+    length: 5,
+    allocate: (bytes) => memory.subarray(2, 2 + bytes),
+  });
+  expect([found, memory]).toEqual([bytesOf('789'), bytesOf('..789...')]);
+  await store.close();
+});
+
 test('a directory that vanishes is reported or made again', async () => {
   const directory = join(await temporaryDirectory(), 'root');
   const store = fileObjectStore(directory, { create: true });

@@ -115,7 +115,7 @@ export class BlockReader {
     return reading && abortable(reading, signal);
   }
 
-  /** Returns what {@link pickVersions} does of a block as it is stored. */
+  /** Returns what {@link pickVersions} does of a block as it is stored, and is {@link done} with that. */
   pick(ordinal: number, stored: Uint8Array, key: Uint8Array, asOf: number): Row[] {
     const { index, origin, timestamp } = this.#tail;
     const { firstBlock, rawBytes, rows } = index.partitionOf(ordinal);
@@ -130,7 +130,9 @@ export class BlockReader {
         origin,
         true,
       );
-      return pickVersions(section, { rows: integerAt(rows, entry), timestamp }, key, asOf);
+      const versions = pickVersions(section, { rows: integerAt(rows, entry), timestamp }, key, asOf);
+      this.done(stored);
+      return versions;
     } catch (error) {
       this.#distrust();
       throw error;

@@ -14,6 +14,6 @@ export interface SstSource {
   mayReadEarly?(): boolean;
   /** Told that bytes which it returned are damaged: a source that keeps copies forgets them, and reads again. */
   distrust?(): void;
-  /** Told that nobody looks at the bytes of a read any more; only of those for `storedBlocks()`, and not of all. */
+  /** Told that nobody looks at the bytes of a read any more; only of those for `storedBlocks()` or for one row, and not of all. */
   done?(bytes: Uint8Array): void;
 }

@@ -1,0 +1,73 @@
+/** Blocks that are read for one row pass through memory that is used again. */
+
+import { fileObjectStore, type ObjectStore } from '@clortho/object-store';
+import { expect, it, onTestFinished } from 'vitest';
+import { type OpenOptions, open } from '../src/index.ts';
+import { SpareMemory } from '../src/view/spare-memory.ts';
+import { text } from './support/answers.ts';
+import { newBackends } from './support/backends.ts';
+import { temporaryDirectory } from './support/temporary-directory.ts';
+
+it('a piece is lent again once it was released, to one at a time, and where it is large enough', () => {
+  const spare = new SpareMemory();
+  const first = spare.allocate(5000);
+  spare.release(first);
+  spare.release(first);
+  spare.release(new Uint8Array(8192));
+  const [second, third] = [spare.allocate(6000), spare.allocate(10)];
+  expect([second.length, second.buffer === first.buffer]).toEqual([6000, true]);
+  expect(third.buffer.byteLength).toBe(16);
+  spare.release(third);
+  expect(spare.allocate(17)).toHaveLength(17);
+});
+
+it('few pieces are kept, and none that is large', () => {
+  const spare = new SpareMemory();
+  const keptOf = (bytes: number): number => {
+    const lend = (): Uint8Array[] => Array.from({ length: 100 }, () => spare.allocate(bytes));
+    const first = lend();
+    for (const one of first) spare.release(one);
+    return lend().filter(({ buffer }) => first.some((one) => one.buffer === buffer)).length;
+  };
+  expect([keptOf(100), keptOf(65_537)]).toEqual([64, 0]);
+});
+
+it.each([
+  { codec: 'lz4', hasDisk: false },
+  { codec: 'none', hasDisk: false },
+  { codec: 'none', hasDisk: true },
+] as const)('values stay as they were read: $codec, on disk: $hasDisk', async ({ codec, hasDisk }) => {
+  const folder = fileObjectStore(await temporaryDirectory());
+  onTestFinished(() => folder.close());
+  const pieces = new Set<ArrayBufferLike>();
+  const objects: ObjectStore = {
+    ...folder,
+    get: async (key, options) => {
+      const bytes = await folder.get(key, options);
+      pieces.add(bytes.buffer);
+      return bytes;
+    },
+  };
+  const options: OpenOptions = {
+    ...newBackends(),
+    objects,
+    compaction: 'manual',
+    tuning: { threads: 0, blockBytes: 2048, headFileBytes: 0 },
+    families: { default: { codec } },
+  };
+  const rows = Array.from({ length: 4000 }, (_, row) => (row * 1237) % 4000);
+  const valueOf = (row: number): string => `${row} `.repeat(row % 10 === 0 ? 400 : 30);
+  {
+    await using writer = await open('memory:', options);
+    await writer.write(rows.map((row) => ({ type: 'put', key: `key/${row}`, value: valueOf(row) })));
+  }
+  const diskCache = hasDisk ? { directory: await temporaryDirectory(), bytesMax: 2 ** 25 } : undefined;
+  await using store = await open('memory:', { ...options, cacheBytes: 16_384, diskCache });
+  await store.warm();
+  const values: (Uint8Array | undefined)[] = [];
+  for (let from = 0; from < rows.length; from += 20)
+    values.push(...(await Promise.all(rows.slice(from, from + 20).map((row) => store.get(`key/${row}`)))));
+  expect(values.map(text)).toEqual(rows.map(valueOf));
+  // Blocks that the cache takes in have memory of their own.
+  if (!hasDisk) expect(pieces.size).toBeLessThan(rows.length / 2);
+});
