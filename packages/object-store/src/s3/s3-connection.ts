@@ -28,10 +28,12 @@ import {
 } from '@clortho/base';
 import { type CleanUps, cleanUps } from '../backend/clean-ups.ts';
 import { type Lane, NO_GET, places } from '../backend/places.ts';
+import { RangeGets } from './range-gets.ts';
 import { type S3Place, s3Error } from './s3-error.ts';
 import { isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
 import { S3_RETRY_DEFAULT, type S3ObjectStoreOptions } from './s3-options.ts';
 import { allowSlowUploads } from './slow-uploads.ts';
+import { Turnstile } from './turnstile.ts';
 
 /** The SDK's module. */
 export type S3Sdk = typeof Sdk;
@@ -40,6 +42,7 @@ export type S3Sdk = typeof Sdk;
 export interface S3Attempt {
   readonly client: Sdk.S3Client;
   readonly sdk: S3Sdk;
+  readonly ranges: RangeGets;
   /** To be passed to `client.send`. */
   readonly options: { readonly abortSignal?: AbortSignal };
 }
@@ -65,6 +68,8 @@ export interface S3Connection {
 
 /** An endpoint that is not there after this many attempts is reported: it is more often mistyped than restarting. */
 const UNREACHABLE_ATTEMPTS_MAX = 3;
+/** Of all stores: they share the event loop. */
+const turnstile = new Turnstile();
 
 /** Returns the connection to the bucket of `options`. Nothing is sent. */
 export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
@@ -77,7 +82,7 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
   /** How far the clock of this machine is off, as the last client has learned: the next one signs with it from the start. */
   let systemClockOffset = 0;
   const s3 = renewable({
-    open: () => openClient(options, systemClockOffset),
+    open: () => openClient(options, systemClockOffset, clock),
     close: ({ client }) => client.destroy(),
     isSpent: refusesCredentials,
   });
@@ -111,9 +116,12 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
       let queuedMs: number | undefined;
       const sendInPlace = (): Promise<T> => {
         const sinceMs = clock.monotonic();
-        const whenPlaced = (): Promise<T> => {
+        const whenPlaced = async (): Promise<T> => {
+          await turnstile.pass();
           queuedMs ??= clock.monotonic() - sinceMs;
-          return send();
+          const outcome = await send();
+          await turnstile.pass();
+          return outcome;
         };
         return inPlace(lane, whenPlaced, signal);
       };
@@ -149,7 +157,8 @@ function wokenBy(closing: AbortSignal, clock: Clock): Clock {
 async function openClient(
   options: S3ObjectStoreOptions,
   systemClockOffset: number,
-): Promise<{ client: Sdk.S3Client; sdk: S3Sdk }> {
+  clock: Clock,
+): Promise<Omit<S3Attempt, 'options'>> {
   process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] ??= 'true';
   const sdk = await import('@aws-sdk/client-s3');
   const { endpoint, credentials, concurrency = 64, requestTimeoutMs = 30_000 } = options;
@@ -174,5 +183,6 @@ async function openClient(
   });
   allowSlowUploads(client.config.requestHandler, requestTimeoutMs);
   endTricklingAnswers(client.config.requestHandler, requestTimeoutMs);
-  return { client, sdk };
+  const commandOf = (Key: string) => new sdk.GetObjectCommand({ Bucket: options.bucket, Key });
+  return { client, sdk, ranges: new RangeGets(client, commandOf, clock) };
 }

@@ -1,12 +1,12 @@
 /** Reading from S3: ranges, sizes, listings. */
 import type { Readable } from 'node:stream';
-import type { GetObjectCommandOutput } from '@aws-sdk/client-s3';
 import { ClorthoError } from '@clortho/base';
 import { absentError, type BackendGet, rangeEnd } from '../backend/object-backend.ts';
 import { NO_GET } from '../backend/places.ts';
 import { isKey } from '../key.ts';
 import type { ObjectCounters, ObjectEntry } from '../object-store.ts';
 import type { FirstRequest, Hedge, HedgedSend } from './hedge.ts';
+import type { GetAnswer } from './range-gets.ts';
 import type { S3Attempt, S3Connection } from './s3-connection.ts';
 import { ChecksumMismatchError, codeOf, DamagedAnswerError, statusOf } from './s3-failure.ts';
 
@@ -64,15 +64,20 @@ export function s3Reads(
 
   const get: S3Reads['get'] = async (key, { offset, length, lane, signal }) => {
     const whole = offset === 0 && length === Infinity;
-    const Range = whole ? {} : { Range: `bytes=${offset}-${length === Infinity ? '' : offset + length - 1}` };
-    const attempt = async (
-      { client, sdk, options }: S3Attempt,
-      first?: FirstRequest,
-    ): Promise<Uint8Array | undefined> => {
+    const range = `bytes=${offset}-${length === Infinity ? '' : offset + length - 1}`;
+    // A range from the first byte on may be all there is, and then the SDK compares it with its checksum.
+    const ask = ({ client, sdk, ranges, options }: S3Attempt): Promise<GetAnswer> =>
+      offset > 0
+        ? ranges.send(key, range, options, () => (counters.gets += 1))
+        : client.send(
+            new sdk.GetObjectCommand({ Bucket, Key: key, Range: whole ? undefined : range }),
+            options,
+          );
+    const attempt = async (tools: S3Attempt, first?: FirstRequest): Promise<Uint8Array | undefined> => {
       counters.gets += 1;
       first?.onSend();
       try {
-        const answer = await client.send(new sdk.GetObjectCommand({ Bucket, Key: key, ...Range }), options);
+        const answer = await ask(tools);
         try {
           if (!whole) checkRange(answer, key, offset, length);
           return await readBody(answer, key);
@@ -130,7 +135,7 @@ export function s3Reads(
 }
 
 /** Refuses an answer for another range than asked: a server that ignores ranges would shift every read. */
-function checkRange(answer: GetObjectCommandOutput, key: string, offset: number, length: number): void {
+function checkRange(answer: GetAnswer, key: string, offset: number, length: number): void {
   const { ContentRange = 'none' } = answer;
   const sent = lengthOf(answer, key);
   const facts = `key=${key} offset=${offset} content-range=${ContentRange}`;
@@ -149,7 +154,7 @@ function lengthOf({ ContentLength }: { readonly ContentLength?: number | undefin
 }
 
 /** Reads the body into memory of its own. */
-async function readBody(answer: GetObjectCommandOutput, key: string): Promise<Uint8Array> {
+async function readBody(answer: GetAnswer, key: string): Promise<Uint8Array> {
   const bytes = new Uint8Array(lengthOf(answer, key));
   let filled = 0;
   try {
