@@ -107,8 +107,8 @@ class BatchParser implements ParsedBatch {
         const key = keyBytes(operation.key);
         const value = valueBytes(operation.value);
         const target = this.#target(family, key.length + value.length);
-        checkValue(target.family.operator, value);
         target.push(PUT, key, value);
+        checkValue(target.family.operator, value);
         this.#expect(target.family, key, operation);
         return;
       }
@@ -116,8 +116,8 @@ class BatchParser implements ParsedBatch {
         const key = keyBytes(operation.key);
         const value = valueBytes(operation.value);
         const target = this.#target(family, key.length + value.length);
-        checkValue(requireOperator(target.family), value);
         target.push(MERGE, key, value);
+        checkValue(requireOperator(target.family), value);
         refuseCondition(operation);
         return;
       }
@@ -204,7 +204,7 @@ function refuseCondition(operation: Operation): void {
     throw new ClorthoError('CLORTHO_INVALID', 'only a put has a condition: write a transaction instead');
 }
 
-/** Throws what the operator does of a value; a promise would tell that when the value is written. */
+/** Throws what the operator does of a value; a promise would tell that when the value is written. It is copied before: a check may write, too. */
 function checkValue(operator: MergeOperator | undefined, value: Uint8Array): void {
   if ((operator?.check?.(value) as unknown) instanceof Promise)
     throw new ClorthoError(

@@ -3,6 +3,12 @@ import { ClorthoError, copyBytes, encodeUtf8, isBytes } from '@clortho/base';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@clortho/sst';
 import type { Bytes } from '../api.ts';
 
+/** Values that are texts up to this length pass through one piece of memory: to get their own takes three times as long as to encode them. */
+const PASSING_TEXT_MAX = 16 * 1024;
+/** UTF-8 has up to three bytes for a unit of UTF-16. */
+const passing = new Uint8Array(3 * PASSING_TEXT_MAX);
+const encoder = new TextEncoder();
+
 /**
  * Returns the bytes of a key or key bound: a view of what was passed, or new bytes of a string.
  *
@@ -39,11 +45,13 @@ export function owned<T>(input: T): T | Uint8Array {
 }
 
 /**
- * Returns the bytes of a value: a view of what was passed, or new bytes of a string.
+ * Returns the bytes of a value, for copying: a view of what was passed, or of memory that the next call writes over.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if it is neither bytes nor well-formed text, or too large.
  */
 export function valueBytes(value: Bytes): Uint8Array {
+  if (typeof value === 'string' && value.length <= PASSING_TEXT_MAX && value.isWellFormed())
+    return passing.subarray(0, encoder.encodeInto(value, passing).written);
   return sized(toBytes(value, 'value'), VALUE_BYTES_MAX, 'value');
 }
 
