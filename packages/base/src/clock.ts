@@ -66,6 +66,15 @@ export const systemClock: Clock = {
     ms <= TIMER_MS_MAX ? sleepOnce(ms, signal, options) : sleepOnAndOn(ms, signal, options),
 };
 
+/**
+ * Calls `ring` after `ms`, or 25 days, in the background. Returns what calls that off: for waits that hardly ever last, where to abort a sleep would
+ * make two errors each time.
+ */
+export function systemAlarm(ms: number, ring: () => void): () => void {
+  const timer = setTimeout(ring, Math.min(ms, TIMER_MS_MAX)).unref();
+  return () => clearTimeout(timer);
+}
+
 async function sleepOnAndOn(
   ms: number,
   signal: AbortSignal | undefined,

@@ -7,7 +7,7 @@
  * - The completion of a multipart upload is left alone: S3 sends a space now and then while it works on that.
  */
 import type { IncomingMessage } from 'node:http';
-import { systemClock } from './clock.ts';
+import { systemAlarm, systemClock } from './clock.ts';
 
 /** What sends the requests of a client: `client.config.requestHandler`. */
 export interface RequestHandler {
@@ -24,8 +24,7 @@ export function endTricklingAnswers(handler: RequestHandler, timeoutMs: number):
   handler.handle = async (request, options) => {
     const answer = await handle(request, options);
     const body = answer.response.body as IncomingMessage;
-    if (!body.complete && !body.destroyed && !isCompletion(request))
-      watch(body, timeoutMs).catch((error: Error) => body.destroy(error));
+    if (!body.complete && !body.destroyed && !isCompletion(request)) watch(body, timeoutMs);
     return answer;
   };
 }
@@ -34,21 +33,26 @@ function isCompletion({ method, query }: { readonly method?: string; readonly qu
   return method === 'POST' && query !== undefined && 'uploadId' in query;
 }
 
-/** Rejects if the body trickles, or is closed. */
-async function watch(body: IncomingMessage, everyMs: number): Promise<void> {
+/** Ends the body with an error if it trickles. */
+function watch(body: IncomingMessage, everyMs: number): void {
   const { socket } = body;
-  const closed = new AbortController();
-  body.once('close', () => closed.abort());
-  for (;;) {
-    const before = socket.bytesRead;
-    await systemClock.sleep(everyMs, closed.signal, { background: true });
-    // After a stop of the process timers come first, and then what has arrived meanwhile.
-    await systemClock.sleep(0);
-    if (body.complete) return;
+  let before = socket.bytesRead;
+  // After a stop of the process timers come first, and then what has arrived meanwhile.
+  const lookSoon = (): void => {
+    systemClock.sleep(0).then(look, look);
+  };
+  const look = (): void => {
+    if (body.complete || body.destroyed) return;
     const bytes = socket.bytesRead - before;
-    if (bytes >= everyMs * BYTES_PER_MS_MIN) continue;
-    throw Object.assign(new Error(`the answer trickles: bytes=${bytes} ms=${everyMs}`), {
-      name: 'TimeoutError',
-    });
-  }
+    before += bytes;
+    if (bytes >= everyMs * BYTES_PER_MS_MIN) callOff = systemAlarm(everyMs, lookSoon);
+    else
+      body.destroy(
+        Object.assign(new Error(`the answer trickles: bytes=${bytes} ms=${everyMs}`), {
+          name: 'TimeoutError',
+        }),
+      );
+  };
+  let callOff = systemAlarm(everyMs, lookSoon);
+  body.once('close', () => callOff());
 }
