@@ -155,6 +155,7 @@ export class Store {
     const { disk } = parts;
     this.#files = new StoredFiles({
       objects: manifest.objects,
+      isOwn: options.objects === undefined,
       store: record.id,
       disk,
       onEvent: options.onEvent,

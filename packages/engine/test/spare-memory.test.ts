@@ -1,11 +1,10 @@
 /** Blocks that are read for one row pass through memory that is used again. */
 
 import { fileObjectStore, type ObjectStore } from '@clortho/object-store';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
 import { SpareMemory } from '../src/view/spare-memory.ts';
 import { text } from './support/answers.ts';
-import { newBackends } from './support/backends.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
 
 it('a piece is lent again once it was released, to one at a time, and where it is large enough', () => {
@@ -32,42 +31,53 @@ it('few pieces are kept, and none that is large', () => {
   expect([keptOf(100), keptOf(65_537)]).toEqual([64, 0]);
 });
 
+const ROWS = Array.from({ length: 4000 }, (_, row) => (row * 1237) % 4000);
+const valueOf = (row: number): string => `${row} `.repeat(row % 10 === 0 ? 400 : 30);
+
+/** Writes rows, and reads all of them with little memory, many at a time. Returns how often memory came back that had done so before. */
+async function releasesOfReading(given: OpenOptions, reading: OpenOptions = {}): Promise<number> {
+  const url = `file:${await temporaryDirectory()}`;
+  const options: OpenOptions = {
+    ...given,
+    compaction: 'manual',
+    tuning: { threads: 0, blockBytes: 2048, headFileBytes: 0 },
+  };
+  {
+    await using writer = await open(url, options);
+    await writer.write(ROWS.map((row) => ({ type: 'put', key: `key/${row}`, value: valueOf(row) })));
+  }
+  await using store = await open(url, { ...options, ...reading, cacheBytes: 16_384 });
+  await store.warm();
+  const release = vi.spyOn(SpareMemory.prototype, 'release');
+  onTestFinished(() => release.mockRestore());
+  const values: (Uint8Array | undefined)[] = [];
+  for (let from = 0; from < ROWS.length; from += 20)
+    values.push(...(await Promise.all(ROWS.slice(from, from + 20).map((row) => store.get(`key/${row}`)))));
+  expect(values.map(text)).toEqual(ROWS.map(valueOf));
+  return release.mock.calls.length - new Set(release.mock.calls.map(([{ buffer }]) => buffer)).size;
+}
+
 it.each([
   { codec: 'lz4', hasDisk: false },
   { codec: 'none', hasDisk: false },
   { codec: 'none', hasDisk: true },
 ] as const)('values stay as they were read: $codec, on disk: $hasDisk', async ({ codec, hasDisk }) => {
+  const diskCache = hasDisk ? { directory: await temporaryDirectory(), bytesMax: 2 ** 25 } : undefined;
+  // Blocks that the cache takes in have memory of their own.
+  expect(await releasesOfReading({ families: { default: { codec } } }, { diskCache })).toBeGreaterThan(
+    ROWS.length / 2,
+  );
+});
+
+it('an object store of the caller that remembers its answers is not written over', async () => {
   const folder = fileObjectStore(await temporaryDirectory());
   onTestFinished(() => folder.close());
-  const pieces = new Set<ArrayBufferLike>();
-  const objects: ObjectStore = {
-    ...folder,
-    get: async (key, options) => {
-      const bytes = await folder.get(key, options);
-      pieces.add(bytes.buffer);
-      return bytes;
-    },
+  const answers = new Map<string, Promise<Uint8Array>>();
+  const get: ObjectStore['get'] = (key, options) => {
+    const name = `${key} ${options?.offset} ${options?.length}`;
+    const answer = answers.get(name) ?? folder.get(key, options);
+    answers.set(name, answer);
+    return answer;
   };
-  const options: OpenOptions = {
-    ...newBackends(),
-    objects,
-    compaction: 'manual',
-    tuning: { threads: 0, blockBytes: 2048, headFileBytes: 0 },
-    families: { default: { codec } },
-  };
-  const rows = Array.from({ length: 4000 }, (_, row) => (row * 1237) % 4000);
-  const valueOf = (row: number): string => `${row} `.repeat(row % 10 === 0 ? 400 : 30);
-  {
-    await using writer = await open('memory:', options);
-    await writer.write(rows.map((row) => ({ type: 'put', key: `key/${row}`, value: valueOf(row) })));
-  }
-  const diskCache = hasDisk ? { directory: await temporaryDirectory(), bytesMax: 2 ** 25 } : undefined;
-  await using store = await open('memory:', { ...options, cacheBytes: 16_384, diskCache });
-  await store.warm();
-  const values: (Uint8Array | undefined)[] = [];
-  for (let from = 0; from < rows.length; from += 20)
-    values.push(...(await Promise.all(rows.slice(from, from + 20).map((row) => store.get(`key/${row}`)))));
-  expect(values.map(text)).toEqual(rows.map(valueOf));
-  // Blocks that the cache takes in have memory of their own.
-  if (!hasDisk) expect(pieces.size).toBeLessThan(rows.length / 2);
+  await releasesOfReading({ objects: { ...folder, get } });
 });

@@ -25,13 +25,17 @@ it('come back as they were, from batches and transactions', async () => {
   expect(await codeOf(() => store.put('key', `${'a'.repeat(100)}\ud800`))).toBe('CLORTHO_INVALID');
 });
 
-it('are written as they were given, where their check writes another', async () => {
+it('are checked and written as they were given, where their check writes another', async () => {
   const logged: Promise<unknown>[] = [];
+  const checked: unknown[] = [];
   const merge: MergeOperator = {
     name: 'last',
     version: 1,
     merge: (_, newer) => newer,
-    check: () => void logged.push(store.put('log', 'checked', { family: 'default' })),
+    check(value) {
+      logged.push(store.put('log', 'checked'));
+      checked.push(text(value));
+    },
   };
   await using store: Store = await open('memory:', { families: { checked: { merge } } });
   await store.write([
@@ -39,5 +43,6 @@ it('are written as they were given, where their check writes another', async () 
     { type: 'merge', key: 'b', value: 'operand', family: 'checked' },
   ]);
   await Promise.all(logged);
+  expect(checked).toEqual(['a value', 'operand']);
   expect((await store.getMany(['a', 'b'], { family: 'checked' })).map(text)).toEqual(['a value', 'operand']);
 });

@@ -35,7 +35,7 @@ export interface GetOptions extends CallOptions {
   readonly lane?: string | undefined;
   /**
    * Returns memory of so many bytes for the answer, for callers that use theirs again. A store need not call it, and calls it anew for each attempt:
-   * what it does not return as the answer it may still be writing to.
+   * what it does not return as the answer it may still be writing to. A store that keeps or shares the answers of another does not pass it on.
    */
   readonly allocate?: ((bytes: number) => Uint8Array) | undefined;
 }

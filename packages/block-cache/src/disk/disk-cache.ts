@@ -62,7 +62,7 @@ export interface DiskCacheStats {
 export interface GetOptions {
   /** The caller goes on to {@link DiskCache.read} unless all is cached: then the pages count as hits and misses there, and not here as well. */
   readonly willRead?: boolean | undefined;
-  /** Returns memory of so many bytes for the answer, for callers that use theirs again. It is called once something was found. */
+  /** Returns memory of so many bytes for the answer, for callers that use theirs again. It is called once at most, and not where every page is missed. */
   readonly allocate?: ((bytes: number) => Uint8Array) | undefined;
   /** Ends the wait behind other reads of the disk, with `CLORTHO_ABORTED`. */
   readonly signal?: AbortSignal | undefined;

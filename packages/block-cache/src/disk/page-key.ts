@@ -72,14 +72,15 @@ export function pageKeys(object: CachedObject, start: number, end: number, pageB
       length: Math.min(pageBytes, bytes - page * pageBytes),
       place: wordOf(digest, DIGEST_BYTES) + page,
       tag: tagOf(wordOf(digest, DIGEST_BYTES + 4), page),
-      id: `${page}:${name}`,
+      id: `${page}:${digest}`,
     });
   }
   return keys;
 }
 
 function checkName(name: string): void {
-  if (!name.isWellFormed()) throw new ClorthoError('CLORTHO_INVALID', 'a name has a lone surrogate');
+  if (typeof name !== 'string' || !name.isWellFormed())
+    throw new ClorthoError('CLORTHO_INVALID', `a name is text without a lone surrogate: type=${typeof name}`);
   const bytes = Buffer.byteLength(name);
   if (bytes === 0 || bytes > NAME_BYTES_MAX)
     throw new ClorthoError('CLORTHO_INVALID', `a name has 1 to ${NAME_BYTES_MAX} bytes: bytes=${bytes}`);

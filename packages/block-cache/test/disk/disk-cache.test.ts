@@ -94,6 +94,24 @@ describe('ranges', () => {
     expect([calls, files.bytesRead - before]).toEqual([1, 4096]);
   });
 
+  it('are not those of an object of the same name and another length, also while that waits for the disk', async () => {
+    const { cache, files } = await opened(16);
+    const gate = gateAt('write', files);
+    const put = cache.put(objectOf('same', 100), 0, new Uint8Array(100));
+    await gate.reached;
+    expect(await cache.get(objectOf('same', 5000), 0, 5000)).toBeUndefined();
+    gate.open();
+    await put;
+    expect(await cache.get(objectOf('same', 5000), 0, 50)).toBeUndefined();
+  });
+
+  it.each([[[]], ['lone \ud800']])('of what is named %j are refused', async (name) => {
+    const { cache } = await opened(16);
+    await expect(cache.get(objectOf(name as string, 1), 0, 1)).rejects.toMatchObject({
+      code: 'CLORTHO_INVALID',
+    });
+  });
+
   it('come from pages of any size', async () => {
     for (const pageBytes of [PAGE + 1, 5 * 4064, 5 * 4064 + 1]) {
       const { cache } = await opened(16, { pageBytes });

@@ -8,10 +8,10 @@
  *   objects of a literal in old space once most of them outlive a collection; what they refer to stays with them until the next full
  *   one, and every small collection copies it: with 30,000 puts a second 25 MB/s, and pauses of 7 ms in place of 2.
  */
-import { ClorthoError, compareBytes, copyBytes, EMPTY_BYTES } from '@clortho/base';
+import { ClorthoError, compareBytes, copyBytes, EMPTY_BYTES, encodeUtf8 } from '@clortho/base';
 import type { MergeOperator } from '@clortho/compaction';
 import { DELETE, MERGE, PUT } from '@clortho/sst';
-import type { Operation, PutCondition } from '../api.ts';
+import type { Bytes, Operation, PutCondition } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { BatchMemory } from './batch-memory.ts';
 import { keyBytes, valueBytes } from './bytes.ts';
@@ -108,7 +108,7 @@ class BatchParser implements ParsedBatch {
         const value = valueBytes(operation.value);
         const target = this.#target(family, key.length + value.length);
         target.push(PUT, key, value);
-        checkValue(target.family.operator, value);
+        checkValue(target.family.operator, operation.value);
         this.#expect(target.family, key, operation);
         return;
       }
@@ -117,7 +117,7 @@ class BatchParser implements ParsedBatch {
         const value = valueBytes(operation.value);
         const target = this.#target(family, key.length + value.length);
         target.push(MERGE, key, value);
-        checkValue(requireOperator(target.family), value);
+        checkValue(requireOperator(target.family), operation.value);
         refuseCondition(operation);
         return;
       }
@@ -204,9 +204,11 @@ function refuseCondition(operation: Operation): void {
     throw new ClorthoError('CLORTHO_INVALID', 'only a put has a condition: write a transaction instead');
 }
 
-/** Throws what the operator does of a value; a promise would tell that when the value is written. It is copied before: a check may write, too. */
-function checkValue(operator: MergeOperator | undefined, value: Uint8Array): void {
-  if ((operator?.check?.(value) as unknown) instanceof Promise)
+/** Throws what the operator does of a value; a promise would tell that when the value is written. A check may write, too: it comes after the copy, and has text in bytes of its own. */
+function checkValue(operator: MergeOperator | undefined, value: Bytes): void {
+  if (
+    (operator?.check?.(typeof value === 'string' ? encodeUtf8(value) : value) as unknown) instanceof Promise
+  )
     throw new ClorthoError(
       'CLORTHO_INVALID',
       `a check throws at once, not by a promise: operator=${operator?.name}`,

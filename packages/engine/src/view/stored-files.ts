@@ -42,6 +42,8 @@ export class VanishedFile extends ClorthoError {
 /** What stored files need. */
 export interface StoredFilesContext {
   readonly objects: ObjectStore;
+  /** Whether the store has opened it. One of the caller's may keep the answers of a store that it wraps, so it is given no memory that is used again. */
+  readonly isOwn?: boolean | undefined;
   /** The id of the store. */
   readonly store: string;
   readonly disk?: DiskCache | undefined;
@@ -135,13 +137,15 @@ export class StoredFiles {
     length: number,
     signal?: AbortSignal,
   ): Promise<Uint8Array | undefined> | undefined {
-    const { disk } = this.#context;
+    const { disk, isOwn } = this.#context;
     if (file.content !== undefined || this.#leaving.has(file.id)) return undefined;
     const { allocate } = this.#spare;
     // One that takes nothing in would lack most, and requests for what it lacks would not be joined any more.
     if (disk?.stats().state === 'on')
       return disk.get(this.#cached(file), offset, length, { willRead: true, allocate, signal });
-    return this.isLocal ? this.#get(file.id, offset, length, signal, { allocate }) : undefined;
+    return this.isLocal
+      ? this.#get(file.id, offset, length, signal, isOwn === true ? { allocate } : {})
+      : undefined;
   }
 
   /** Hears that nobody looks at what {@link readNear} returned any more. */

@@ -2,19 +2,23 @@
  * GETs of ranges, with one signature for all those of an object. The SDK takes a millisecond of the processor to make a request, several times as long as
  * to send it; and `Range` need not be signed (S3, "Signature Calculations for the Authorization Header"), as it is not with presigned URLs.
  *
- *     the SDK makes and signs a GET ──▶ kept for some minutes ──▶ sent with a range ──2xx──▶ the answer
- *                 ▲                                                     ├─ refused, and the signature was not made for this one
- *                 '─────────────────────────────────────────────────────'
- *                                                                       '─ else ──▶ the SDK makes its error of that
+ *     the SDK signs a GET, and sends it with a range ──2xx──▶ the request is kept for some minutes ──▶ sent with other ranges ──2xx──▶ their answers
+ *         ▲                                                                                               │ else it is forgotten
+ *         '────────────────── at once; after the usual wait if the service is in trouble ─────────────────'
  *
  * Invariants:
- * - Endpoints, keys, signatures, time-outs and errors are the SDK's.
+ * - Endpoints, keys, signatures and time-outs are the SDK's, and so is every error that is not worth another attempt.
  * - Nobody is told of a refusal that a signature of its own would not have met.
  */
-import { Readable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
+import type { Readable } from 'node:stream';
 import type * as Sdk from '@aws-sdk/client-s3';
-import { abortable, type Clock } from '@clortho/base';
+import type { Clock } from '@clortho/base';
+import { isRepeatable, StatusError } from './s3-failure.ts';
+
+/** What a reader needs of the answer to a GET. */
+export type GetAnswer = Pick<Sdk.GetObjectCommandOutput, 'ContentLength' | 'ContentRange'> & {
+  readonly Body?: unknown;
+};
 
 /** As they travel, and as far as they are looked at here. */
 interface HttpRequest {
@@ -26,22 +30,14 @@ interface HttpResponse {
   readonly body: Readable;
 }
 
-/** What a reader needs of the answer to a GET. */
-export type GetAnswer = Pick<Sdk.GetObjectCommandOutput, 'ContentLength' | 'ContentRange'> & {
-  readonly Body?: unknown;
-};
-
-interface Signed {
-  readonly request: Promise<HttpRequest>;
-  readonly atMs: number;
+interface SendOptions {
+  readonly abortSignal?: AbortSignal;
 }
 
 /** S3 takes a signature for fifteen minutes, of which five may go to a clock that is off; the SDK renews keys five minutes before they end. */
 export const SIGNATURE_MS: number = 3 * 60_000;
 /** Of some 1.5 KB each. */
 const SIGNATURES_MAX = 4096;
-/** How a signature that is too old, or a token that has expired, is answered. */
-const REFUSALS: readonly number[] = [400, 401, 403];
 
 /** The ranges that one client asks for; see the module. */
 export class RangeGets {
@@ -49,8 +45,8 @@ export class RangeGets {
   readonly #commandOf: (key: string) => Sdk.GetObjectCommand;
   readonly #clock: Clock;
   readonly #signaturesMax: number;
-  /** By key, the oldest first. */
-  readonly #signed = new Map<string, Signed>();
+  /** By key, in the order in which they were answered. */
+  readonly #signed = new Map<string, { readonly request: HttpRequest; readonly untilMs: number }>();
 
   /** Has signed nothing yet; `commandOf` returns a GET of all of an object. */
   constructor(
@@ -66,83 +62,56 @@ export class RangeGets {
   }
 
   /**
-   * Returns the answer to a GET with this `Range`; no checksum is checked. `onRepeat` hears that it is sent a second time.
+   * Returns the answer to a GET with this `Range`; no checksum need be checked. `onRepeat` hears that it is sent a second time.
    *
-   * @throws what `client.send` would; `CLORTHO_ABORTED`.
+   * @throws {StatusError} if the service is in trouble; what `client.send` does.
    */
-  async send(
-    key: string,
-    range: string,
-    options: { readonly abortSignal?: AbortSignal },
-    onRepeat: () => void,
-  ): Promise<GetAnswer> {
-    const sendWith = async ({ request }: Signed): Promise<HttpResponse> => {
-      const whole = await abortable(request, options.abortSignal);
-      const part = { ...whole, headers: { ...whole.headers, range } };
-      return (await this.#client.config.requestHandler.handle(part, options)).response as HttpResponse;
-    };
-    const known = this.#known(key);
-    let response = await sendWith(known ?? this.#sign(key));
-    if (known !== undefined && REFUSALS.includes(response.statusCode)) {
-      this.#forget(key, known);
-      response.body.destroy();
-      onRepeat();
-      response = await sendWith(this.#known(key) ?? this.#sign(key));
-    }
-    if (response.statusCode >= 300) return this.#explain(key, response);
-    const { 'content-length': length, 'content-range': ContentRange } = response.headers;
-    return {
-      ContentLength: length === undefined ? undefined : Number(length),
-      ContentRange,
-      Body: response.body,
-    };
-  }
-
-  #known(key: string): Signed | undefined {
+  async send(key: string, range: string, options: SendOptions, onRepeat: () => void): Promise<GetAnswer> {
     const signed = this.#signed.get(key);
-    return signed !== undefined && this.#clock.monotonic() - signed.atMs < SIGNATURE_MS ? signed : undefined;
-  }
-
-  #sign(key: string): Signed {
-    let made: HttpRequest;
-    const keep = (request: HttpRequest): HttpResponse => {
-      made = request;
-      return { statusCode: 200, headers: {}, body: Readable.from([]) };
-    };
-    const signed = {
-      request: this.#withoutSending(key, keep).then(() => made),
-      atMs: this.#clock.monotonic(),
-    };
-    // Those who wait for it are told.
-    signed.request.catch(() => this.#forget(key, signed));
-    this.#signed.delete(key);
-    for (const [other, { atMs }] of this.#signed) {
-      if (this.#signed.size < this.#signaturesMax && signed.atMs - atMs < SIGNATURE_MS) break;
-      this.#signed.delete(other);
+    if (signed === undefined || this.#clock.monotonic() >= signed.untilMs)
+      return this.#sendAnew(key, range, options);
+    const sent = await this.#client.config.requestHandler.handle(withRange(signed.request, range), options);
+    const { statusCode, headers, body } = sent.response as HttpResponse;
+    if (statusCode < 300) {
+      const { 'content-length': length, 'content-range': ContentRange } = headers;
+      return { ContentLength: length === undefined ? undefined : Number(length), ContentRange, Body: body };
     }
-    this.#signed.set(key, signed);
-    return signed;
+    body.destroy();
+    this.#signed.delete(key);
+    const error = new StatusError(statusCode);
+    if (isRepeatable(error) !== false) throw error;
+    onRepeat();
+    return this.#sendAnew(key, range, options);
   }
 
-  #forget(key: string, signed: Signed): void {
-    if (this.#signed.get(key) === signed) this.#signed.delete(key);
-  }
-
-  /** Has the SDK throw what it would for an answer, and learn the time of the server from it. */
-  async #explain(key: string, { statusCode, headers, body }: HttpResponse): Promise<GetAnswer> {
-    if (REFUSALS.includes(statusCode)) this.#signed.delete(key);
-    const bytes = await buffer(body);
-    return this.#withoutSending(key, () => ({ statusCode, headers, body: Readable.from([bytes]) }));
-  }
-
-  /** Runs a GET through the SDK, with `answer` in the place of the network. */
-  #withoutSending(key: string, answer: (request: HttpRequest) => HttpResponse): Promise<GetAnswer> {
+  async #sendAnew(key: string, range: string, options: SendOptions): Promise<GetAnswer> {
+    const untilMs = this.#clock.monotonic() + SIGNATURE_MS;
     const command = this.#commandOf(key);
+    let request: HttpRequest | undefined;
+    // The last before the network: the request is signed by then.
     command.middlewareStack.add(
-      () =>
-        async ({ request }) => ({ response: answer(request as HttpRequest) }),
+      (next) => (call) => {
+        request = call.request as HttpRequest;
+        return next({ ...call, request: withRange(request, range) });
+      },
       { step: 'deserialize', priority: 'low' },
     );
-    return this.#client.send(command);
+    const answer = await this.#client.send(command, options);
+    this.#signed.delete(key);
+    this.#makeRoom();
+    this.#signed.set(key, { request: request as HttpRequest, untilMs });
+    return answer;
   }
+
+  #makeRoom(): void {
+    const nowMs = this.#clock.monotonic();
+    for (const [key, { untilMs }] of this.#signed) {
+      if (this.#signed.size < this.#signaturesMax && untilMs > nowMs) return;
+      this.#signed.delete(key);
+    }
+  }
+}
+
+function withRange(request: HttpRequest, range: string): HttpRequest {
+  return { ...request, headers: { ...request.headers, range } };
 }

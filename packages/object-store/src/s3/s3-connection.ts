@@ -28,12 +28,12 @@ import {
 } from '@clortho/base';
 import { type CleanUps, cleanUps } from '../backend/clean-ups.ts';
 import { type Lane, NO_GET, places } from '../backend/places.ts';
+import { digestInTurns } from './digests-in-turns.ts';
 import { RangeGets } from './range-gets.ts';
 import { type S3Place, s3Error } from './s3-error.ts';
 import { isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
 import { S3_RETRY_DEFAULT, type S3ObjectStoreOptions } from './s3-options.ts';
 import { allowSlowUploads } from './slow-uploads.ts';
-import { Turnstile } from './turnstile.ts';
 
 /** The SDK's module. */
 export type S3Sdk = typeof Sdk;
@@ -68,8 +68,6 @@ export interface S3Connection {
 
 /** An endpoint that is not there after this many attempts is reported: it is more often mistyped than restarting. */
 const UNREACHABLE_ATTEMPTS_MAX = 3;
-/** Of all stores: they share the event loop. */
-const turnstile = new Turnstile();
 
 /** Returns the connection to the bucket of `options`. Nothing is sent. */
 export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
@@ -81,14 +79,14 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
   const place: S3Place = { name: `s3://${options.bucket}`, bucket: options.bucket, endpoint };
   /** How far the clock of this machine is off, as the last client has learned: the next one signs with it from the start. */
   let systemClockOffset = 0;
+  const closing = new AbortController();
   const s3 = renewable({
-    open: () => openClient(options, systemClockOffset, clock),
+    open: () => openClient(options, systemClockOffset, clock, closing.signal),
     close: ({ client }) => client.destroy(),
     isSpent: refusesCredentials,
   });
 
   const cleaning = cleanUps(clock);
-  const closing = new AbortController();
   const waits = wokenBy(closing.signal, clock);
 
   return {
@@ -116,12 +114,9 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
       let queuedMs: number | undefined;
       const sendInPlace = (): Promise<T> => {
         const sinceMs = clock.monotonic();
-        const whenPlaced = async (): Promise<T> => {
-          await turnstile.pass();
+        const whenPlaced = (): Promise<T> => {
           queuedMs ??= clock.monotonic() - sinceMs;
-          const outcome = await send();
-          await turnstile.pass();
-          return outcome;
+          return send();
         };
         return inPlace(lane, whenPlaced, signal);
       };
@@ -158,6 +153,7 @@ async function openClient(
   options: S3ObjectStoreOptions,
   systemClockOffset: number,
   clock: Clock,
+  closing: AbortSignal,
 ): Promise<Omit<S3Attempt, 'options'>> {
   process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] ??= 'true';
   const sdk = await import('@aws-sdk/client-s3');
@@ -181,6 +177,7 @@ async function openClient(
       httpsAgent: agent,
     },
   });
+  digestInTurns(client, closing);
   allowSlowUploads(client.config.requestHandler, requestTimeoutMs);
   endTricklingAnswers(client.config.requestHandler, requestTimeoutMs);
   const commandOf = (Key: string) => new sdk.GetObjectCommand({ Bucket: options.bucket, Key });

@@ -21,6 +21,19 @@ export class DamagedAnswerError extends Error {}
 /** Thrown for an answer whose bytes are not those that the service keeps, by its own checksum. */
 export class ChecksumMismatchError extends DamagedAnswerError {}
 
+/** Thrown for an answer of which nothing but the status was read, shaped as errors of the SDK are. A 503 is mostly S3's `SlowDown`. */
+export class StatusError extends Error {
+  readonly Code: string;
+  readonly $metadata: { readonly httpStatusCode: number };
+
+  /** Creates the error for an HTTP status. */
+  constructor(status: number) {
+    super('the answer was not read');
+    this.Code = status === 503 ? 'SlowDown' : 'Unknown';
+    this.$metadata = { httpStatusCode: status };
+  }
+}
+
 /** Thrown for a key that a request for many keys could not serve; `code` is S3's. */
 export class KeyFailedError extends Error {
   readonly Code: string;

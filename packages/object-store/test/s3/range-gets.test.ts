@@ -1,4 +1,6 @@
 /** Ranges of one object share a signature, and nobody notices but the processor. */
+import type { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { GetObjectCommand, S3Client } from '@aws-sdk/client-s3';
 import { systemClock } from '@clortho/base';
 import { type S3Fault, type S3Server, startS3Server } from '@clortho/testkit';
@@ -27,9 +29,10 @@ async function filledBucket(...given: Parameters<typeof testBucket>) {
   return { ...bucket, get: () => bucket.store.get('a b/ü', PART) };
 }
 
-test('an object is signed for once, also by many at a time, and again after some minutes', async () => {
+test('an object is signed for once, and again after some minutes', async () => {
   const { server, store, clock, get } = await filledBucket();
   const made = madeBySdk(server);
+  await get();
   const offsets = [1, 2, 3, 4, 5, 6, 7, 8, 9];
   expect(await Promise.all(offsets.map((offset) => store.get('a b/ü', { offset })))).toEqual(
     offsets.map((offset) => BLOB.subarray(offset)),
@@ -43,7 +46,7 @@ test('an object is signed for once, also by many at a time, and again after some
 });
 
 test('the oldest signatures go where there are too many', async () => {
-  const { server, options, clock } = await testBucket();
+  const { server, store, options, clock } = await testBucket();
   const { endpoint, region } = server;
   const client = new S3Client({ endpoint, region, credentials: { ...server }, forcePathStyle: true });
   onTestFinished(() => client.destroy());
@@ -56,9 +59,8 @@ test('the oldest signatures go where there are too many', async () => {
   const made = madeBySdk(server);
   const counts: number[] = [];
   for (const key of 'abacba') {
-    await expect(ranges.send(key, 'bytes=1-2', {}, () => undefined)).rejects.toMatchObject({
-      name: 'NoSuchKey',
-    });
+    await store.put(key, BLOB);
+    await buffer((await ranges.send(key, 'bytes=1-2', {}, () => undefined)).Body as Readable);
     counts.push(made.size);
   }
   expect(counts).toEqual([1, 2, 2, 3, 3, 4]);
@@ -78,6 +80,7 @@ test('what is put in the place of an object, or deleted, shows at once', async (
 test.each<S3Fault>([
   { kind: 'error', status: 503, code: 'SlowDown' },
   { kind: 'error', status: 500, code: 'InternalError' },
+  { kind: 'error', status: 429, code: 'TooManyRequests' },
   { kind: 'dropBeforeEffect' },
   { kind: 'truncateBody' },
 ])('a failure is one request, and a wait: %j', async (fault) => {
@@ -118,22 +121,15 @@ test('keys that end within minutes are renewed before anybody is refused', async
   expect(await Promise.all(all)).toEqual(all.map(() => FOUND));
 });
 
-test('keys that were not found are looked for again, and nobody waits for them who has given up', async () => {
-  const { server, options } = await filledBucket();
-  let fail = (_: Error): void => undefined;
-  let lookups = 0;
-  const credentials = (): Promise<S3Credentials> =>
-    lookups++ === 0 ? new Promise((_, reject) => (fail = reject)) : Promise.resolve(server);
-  const store = s3ObjectStore({ ...options, credentials });
-  onTestFinished(() => store.close());
-  const stop = new AbortController();
-  const [first, second] = [store.get('a b/ü', { ...PART, signal: stop.signal }), store.get('a b/ü', PART)];
-  await expect.poll(() => lookups).toBe(1);
-  stop.abort();
-  await failure(first, 'CLORTHO_ABORTED');
-  fail(new Error('the vault is sealed'));
-  expect((await failure(second, 'CLORTHO_UNAVAILABLE')).message).toContain('the vault is sealed');
-  expect(await store.get('a b/ü', PART)).toEqual(FOUND);
+test('throttling of shared signatures takes nothing from the budget, and an outage still ends', async () => {
+  const retry = { attemptsMax: 2, delayMs: 1, delayMsMax: 1, elapsedMsMax: 1000, throttledMsMax: 1000 };
+  const { server, store, get } = await filledBucket({ retry });
+  await get();
+  server.faults.onRequest = () => ({ kind: 'error', status: 503, code: 'ServiceUnavailable' });
+  expect((await failure(get(), 'CLORTHO_UNAVAILABLE')).message).toContain(
+    'status=503 reason=ServiceUnavailable',
+  );
+  expect(store.counters.gets).toBe(1 + 1 + 2);
 });
 
 test('a clock that is far off, from the start or from some time on, is learned from a range', async () => {
