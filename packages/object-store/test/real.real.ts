@@ -1,5 +1,5 @@
 /** The conformance suite over a real S3 server; `scripts/real-servers test` starts one and sets S3_*. */
-import { beforeAll, describe, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { objectStoreConformance } from '../src/conformance.ts';
 import { createBucket, s3ObjectStore } from '../src/index.ts';
 
@@ -35,3 +35,13 @@ objectStoreConformance(
     },
   },
 );
+
+it('ranges that share a signature are not refused', async () => {
+  const store = s3ObjectStore({ ...account, prefix: 'signed once' });
+  onTestFinished(() => store.close());
+  const blob = Uint8Array.from({ length: 20 }, (_, at) => at);
+  await store.put('a+b/ü', blob);
+  for (let offset = 1; offset < blob.length; offset += 1)
+    expect(await store.get('a+b/ü', { offset, length: 3 })).toEqual(blob.subarray(offset, offset + 3));
+  expect(store.counters.gets).toBe(blob.length - 1);
+});
