@@ -66,6 +66,22 @@ test('the oldest signatures go where there are too many', async () => {
   expect(counts).toEqual([1, 2, 2, 3, 3, 4]);
 });
 
+test('a range from the first byte is left to the SDK, which knows checksums', async () => {
+  const { server, store } = await filledBucket();
+  const made = madeBySdk(server);
+  for (const length of [10, 20]) expect(await store.get('a b/ü', { length })).toEqual(BLOB);
+  expect(made.size).toBe(2);
+});
+
+test('a range that is given up ends its request', async () => {
+  const { server, store, get } = await filledBucket();
+  await get();
+  const stop = new AbortController();
+  server.faults.onRequest = () => new Promise(() => stop.abort());
+  await failure(store.get('a b/ü', { ...PART, signal: stop.signal }), 'CLORTHO_ABORTED');
+  await expect.poll(() => server.counters.abandoned).toBe(1);
+});
+
 test('what is put in the place of an object, or deleted, shows at once', async () => {
   const { store, get } = await filledBucket();
   await get();
@@ -84,7 +100,8 @@ test.each<S3Fault>([
   { kind: 'dropBeforeEffect' },
   { kind: 'truncateBody' },
 ])('a failure is one request, and a wait: %j', async (fault) => {
-  const { server, store, clock, get } = await filledBucket();
+  // An answer that is not read would keep the only connection.
+  const { server, store, clock, get } = await filledBucket({ concurrency: 1 });
   await get();
   failFirst(server, 'GetObject', [fault, fault]);
   expect(await get()).toEqual(FOUND);
