@@ -50,6 +50,22 @@ export function equalBytes(left: Uint8Array, right: Uint8Array): boolean {
   return left.length === right.length && compareBytes(left, right) === 0;
 }
 
+/** Tells whether `left[leftStart, leftEnd)` equals `right[rightStart, rightEnd)`. From the end, where neighbours in key order differ. */
+export function equalSlices(
+  left: Uint8Array,
+  leftStart: number,
+  leftEnd: number,
+  right: Uint8Array,
+  rightStart: number,
+  rightEnd: number,
+): boolean {
+  const length = leftEnd - leftStart;
+  if (rightEnd - rightStart !== length) return false;
+  for (let index = length - 1; index >= 0; index -= 1)
+    if (left[leftStart + index] !== right[rightStart + index]) return false;
+  return true;
+}
+
 /** Tells whether `bytes` begins with `prefix`. */
 export function startsWith(bytes: Uint8Array, prefix: Uint8Array): boolean {
   if (bytes.length < prefix.length) return false;

@@ -20,6 +20,7 @@ export {
   EMPTY_BYTES,
   encodeUtf8,
   equalBytes,
+  equalSlices,
   keySuccessor,
   prefixSuccessor,
   sharedPrefixLength,

@@ -8,6 +8,7 @@ import {
   EMPTY_BYTES,
   encodeUtf8,
   equalBytes,
+  equalSlices,
   keySuccessor,
   prefixSuccessor,
   sharedPrefixLength,
@@ -41,15 +42,16 @@ describe('order', () => {
       fc.property(bytes, bytes, bytes, bytes, (before, left, right, after) => {
         const padded = concatBytes([before, left, after]);
         const other = concatBytes([after, right, before]);
-        const order = compareSlices(
+        const slices = [
           padded,
           before.length,
           before.length + left.length,
           other,
           after.length,
           after.length + right.length,
-        );
-        expect(Math.sign(order)).toBe(Buffer.compare(left, right));
+        ] as const;
+        expect(Math.sign(compareSlices(...slices))).toBe(Buffer.compare(left, right));
+        expect(equalSlices(...slices)).toBe(Buffer.compare(left, right) === 0);
       }),
     );
   });

@@ -10,7 +10,7 @@
  * - Nothing is allocated per version once the arrays have grown; values and the key are references into blocks.
  * - Timestamps strictly descend (while a backward collection is under way they ascend: it reverses at the end).
  */
-import { EMPTY_BYTES, emptyArray } from '@clortho/base';
+import { EMPTY_BYTES, emptyArray, equalSlices } from '@clortho/base';
 import { NEVER, PUT, type RowKind, type RowPosition } from '@clortho/sst';
 
 /** The versions of one key. One user at a time; {@link VersionGroup.clear} makes it ready for the next key. */
@@ -53,16 +53,8 @@ export class VersionGroup {
   }
 
   /** Tells whether `position` is on a version of this group's key. */
-  holds(position: RowPosition): boolean {
-    const length = this.keyEnd - this.keyStart;
-    if (position.keyEnd - position.keyStart !== length) return false;
-    const left = this.keyBytes;
-    const right = position.keyBytes;
-    // From the back: neighbours in key order differ in their last bytes first.
-    for (let offset = length - 1; offset >= 0; offset -= 1) {
-      if (left[this.keyStart + offset] !== right[position.keyStart + offset]) return false;
-    }
-    return true;
+  holds({ keyBytes, keyStart, keyEnd }: RowPosition): boolean {
+    return equalSlices(this.keyBytes, this.keyStart, this.keyEnd, keyBytes, keyStart, keyEnd);
   }
 
   /** Adds the version at `position`, older than those already there. The value's bytes are borrowed. */

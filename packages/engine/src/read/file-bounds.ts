@@ -1,10 +1,8 @@
 /** Which keys a file may show: those within its bounds, whatever else its object holds. */
-import { arrayOf, compareBytes, type KeyInterval } from '@clortho/base';
+import { compareBytes, type KeyInterval } from '@clortho/base';
 import { spanOf } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst, SstCursor, SstCursorOptions } from '@clortho/sst';
-
-const NO_FILES: readonly FileEntry[] = [];
 
 /** Returns a cursor over the rows of `sst` that `file`, which may be a part of it, shows; the bounds of a part replace those of `options`. */
 export function cursorWithin(sst: Sst, file: FileEntry, options?: SstCursorOptions): SstCursor {
@@ -53,10 +51,7 @@ export function currentWithin(
   current: readonly FileEntry[],
   { start, end }: KeyInterval,
 ): readonly FileEntry[] {
+  if (end !== undefined) return current.slice(...spanOf(current, { lower: start, upper: end }));
   const first = firstReaching(current, start);
-  if (end === undefined) return first === 0 ? current : current.slice(first);
-  const [own, next] = [current[first], current[first + 1]];
-  if (next !== undefined && compareBytes(next.lower, end) < 0)
-    return current.slice(...spanOf(current, { lower: start, upper: end }));
-  return own !== undefined && compareBytes(own.lower, end) < 0 ? arrayOf(own) : NO_FILES;
+  return first === 0 ? current : current.slice(first);
 }

@@ -11,7 +11,7 @@
  * - A file is opened only if its key range and its times allow the key, and read only if its filter does.
  * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
  */
-import { EMPTY_BYTES, type Hash64, hashBytes, partitionPoint } from '@clortho/base';
+import { EMPTY_BYTES, equalSlices, type Hash64, hashBytes, partitionPoint } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
@@ -252,13 +252,8 @@ export class Lookup {
       this.#endedBy = Math.min(this.#endedBy, cursor.timestamp);
   }
 
-  #isOnKey(cursor: SstCursor): boolean {
-    const key = this.#key;
-    if (cursor.keyEnd - cursor.keyStart !== key.length) return false;
-    for (let offset = key.length - 1; offset >= 0; offset -= 1) {
-      if (cursor.keyBytes[cursor.keyStart + offset] !== key[offset]) return false;
-    }
-    return true;
+  #isOnKey({ keyBytes, keyStart, keyEnd }: SstCursor): boolean {
+    return equalSlices(keyBytes, keyStart, keyEnd, this.#key, 0, this.#key.length);
   }
 
   #nextFile(): FileEntry | undefined {

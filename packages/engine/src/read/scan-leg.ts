@@ -11,7 +11,7 @@
  * Invariants:
  * - Once puts were taken, the cursor is on a key of which nothing was taken, or blocked: then puts are taken again before anything else.
  */
-import { compareBytes, compareSlices, type KeyInterval } from '@clortho/base';
+import { compareBytes, compareSlices, equalSlices, type KeyInterval } from '@clortho/base';
 import type { VersionRules } from '@clortho/compaction';
 import {
   BLOCKED,
@@ -222,11 +222,13 @@ function compareKey({ keyBytes, keyStart, keyEnd }: RowPosition, key: Uint8Array
   return compareSlices(keyBytes, keyStart, keyEnd, key, 0, key.length);
 }
 
-/** Compares from the end, where neighbours differ. */
 function hasKeyOf({ keyBytes, keyStart, keyEnd }: RowPosition, block: Block, row: number): boolean {
-  const start = block.keyStartAt(row);
-  let at = keyEnd - keyStart;
-  if (block.keyStartAt(row + 1) - start !== at) return false;
-  while (at > 0 && keyBytes[keyStart + at - 1] === block.keyBytes[start + at - 1]) at -= 1;
-  return at === 0;
+  return equalSlices(
+    keyBytes,
+    keyStart,
+    keyEnd,
+    block.keyBytes,
+    block.keyStartAt(row),
+    block.keyStartAt(row + 1),
+  );
 }
