@@ -52,6 +52,8 @@ const SMALL_BYTES = 128 * 1024;
 /** What a request adds to the budget, of which a hedge takes 1. */
 const BUDGET_PER_REQUEST = 0.1;
 const BUDGET_MAX = 10;
+/** Why the rest is aborted. Without a reason, each abort makes an error. */
+const ANSWERED = 'the request has ended';
 
 /** Returns a hedge that counts its requests in `counters`. */
 export function hedge(
@@ -101,15 +103,15 @@ export function hedge(
         });
       });
       first.then(
-        () => answered.abort(),
-        () => mayHedge && answered.abort(), // Nothing else is on its way: do not wait for the delay.
+        () => answered.abort(ANSWERED),
+        () => mayHedge && answered.abort(ANSWERED), // Nothing else is on its way: do not wait for the delay.
       );
       return await Promise.any([first, second]);
     } catch (error) {
       if (error instanceof AggregateError) return await first; // Both failed: the first error says why.
       throw error;
     } finally {
-      answered.abort();
+      answered.abort(ANSWERED);
       if (sentMs !== undefined) durations.add(clock.monotonic() - sentMs);
     }
   };
@@ -136,6 +138,6 @@ class Durations {
 
   quantile(share: number): number | undefined {
     if (this.#ms.length < DURATIONS_MIN) return undefined;
-    return this.#ms.toSorted((left, right) => left - right)[Math.floor(share * (this.#ms.length - 1))];
+    return Float64Array.from(this.#ms).sort()[Math.floor(share * (this.#ms.length - 1))];
   }
 }
