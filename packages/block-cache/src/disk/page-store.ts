@@ -80,7 +80,7 @@ export interface PageStoreOptions {
   readonly onDamage: () => void;
 }
 
-/** As many as reads and writes of pages are under way, as a rule. */
+/** Three reads and two writes of pages are under way as a rule, and some that have ended are being checked. */
 const SPARE_SLOTS_MAX = 8;
 
 /** Returns the pages of the file behind `access`. */
