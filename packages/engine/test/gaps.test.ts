@@ -396,3 +396,28 @@ it('a scan starts over after the one file with range deletes came damaged', asyn
   damagedGets = 1;
   expect(await rowsOf(store.scan())).toEqual(['a=v']);
 });
+
+it('a scan goes on after a checkpoint came damaged while its time was being closed', async () => {
+  const { objects, registers } = newBackends();
+  let checkpointGets = 0;
+  let isDamaged = false;
+  await using store = await open('memory:', {
+    registers,
+    objects: hookedObjects(objects, (call, key) => {
+      if (call !== 'get' || !key.startsWith('checkpoint/') || !isDamaged) return;
+      if (checkpointGets++ === 0) throw new ClorthoError('CLORTHO_CORRUPT', 'damaged on the way');
+    }),
+    compaction: 'manual',
+  });
+  await store.put('a', 'v');
+  await store.splitShard(0, 'm');
+  // Each scan changes the head of the shard that is not written, and sooner or later folds it.
+  for (let scan = 0; scan < 40; scan += 1) {
+    const { timestamp: asOf } = await store.put('z', 'v');
+    await store.compact();
+    isDamaged = true;
+    expect(await rowsOf(store.scan({ lt: 'm', asOf }))).toEqual(['a=v']);
+    isDamaged = false;
+  }
+  expect(checkpointGets).toBeGreaterThan(1);
+});

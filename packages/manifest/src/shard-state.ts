@@ -99,7 +99,7 @@ export async function loadState(
 }
 
 /**
- * Returns the content of a segment of this head.
+ * Returns the content of a segment of this head. One that is damaged is fetched once more: it may have come so.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT` if the object is missing, damaged, or not the one referred to.
  */
@@ -108,6 +108,20 @@ export async function loadSegment(
   head: Head,
   reference: SegmentReference,
   signal?: AbortSignal,
+): Promise<Segment> {
+  try {
+    return await fetchSegment(objects, head, reference, signal);
+  } catch (error) {
+    if (error instanceof VanishedSegment || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
+    return fetchSegment(objects, head, reference, signal);
+  }
+}
+
+async function fetchSegment(
+  objects: ObjectStore,
+  head: Head,
+  reference: SegmentReference,
+  signal: AbortSignal | undefined,
 ): Promise<Segment> {
   const key = segmentKey(reference.id);
   const bytes = await objects.get(key, { signal, lane: SEGMENT_LANE }).catch((cause: unknown) => {

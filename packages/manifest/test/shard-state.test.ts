@@ -1,7 +1,7 @@
 import { seededRandom } from '@clortho/base';
 import { memoryObjectStore } from '@clortho/object-store';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { encodeHead, encodeSegment } from '../src/codec.ts';
 import type { ManifestContext } from '../src/manifest-context.ts';
 import { readStates } from '../src/read-states.ts';
@@ -120,7 +120,17 @@ describe('loading a state', () => {
       const loading = loadState(objects, at, bytes, undefined);
       await expect(loading).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
       await expect(loading).rejects.toThrow(message);
+      expect(objects.counters.gets).toBe(replacement === undefined ? 1 : 2);
     }
+  });
+
+  it('fetches a segment once more that came damaged', async () => {
+    const { context, state } = await newShard();
+    const { head, files } = await commitMany(context, state, 20);
+    const get = vi.spyOn(context.objects, 'get').mockResolvedValueOnce(new Uint8Array(100));
+    const loaded = await loadState(context.objects, at, encodeHead(head), undefined);
+    expect([...allFiles(loaded.files)]).toEqual([...allFiles(files)]);
+    expect(get).toHaveBeenCalledTimes(2);
   });
 
   it('refuses a segment at the bottom that removes what was never there', async () => {
