@@ -86,6 +86,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       knip:
         specifier: 6.44.2
         version: 6.44.2
