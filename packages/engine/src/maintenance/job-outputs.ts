@@ -12,9 +12,13 @@
  *
  * Invariants:
  * - An output gets a new id as soon as the floor is seen to rise, not only when the merge goes on.
+ * - What is read back is checked in full before it is written again: its commit drops the inputs, and with them the only other copy.
  */
 import { ClorthoError, isClorthoError, limiter } from '@clortho/base';
 import { type FileEntry, fileWith, type ManifestContext, objectKey } from '@clortho/manifest';
+import { Sst } from '@clortho/sst';
+import { Pace } from '../pace.ts';
+import { isDamage } from '../verify/references.ts';
 import { MERGE_LANE } from '../view/stored-files.ts';
 
 /** How many files are copied at a time: each is in memory as a whole. */
@@ -67,7 +71,7 @@ export class JobOutputs {
   /**
    * Returns the outputs, all with ids at or above `floor`.
    *
-   * @throws {ClorthoError} `CLORTHO_CONFLICT` if garbage collection has deleted one.
+   * @throws {ClorthoError} `CLORTHO_CONFLICT` if garbage collection has deleted one; `CLORTHO_CORRUPT` if one is damaged.
    */
   above(floor: string, signal: AbortSignal | undefined): Promise<readonly FileEntry[]> {
     return this.#inOrder.run(async () => {
@@ -96,7 +100,11 @@ export class JobOutputs {
     const id = ids.mint(floor);
     if (entry.content !== undefined) return fileWith(entry, { id });
     try {
-      const bytes = await objects.get(objectKey(entry.id), { signal, lane: MERGE_LANE });
+      const bytes = await this.#readBack(entry, signal).catch((error: unknown) => {
+        // It may have come so.
+        if (isDamage(error)) return this.#readBack(entry, signal);
+        throw error;
+      });
       await objects.put(objectKey(id), bytes, { signal });
     } catch (error) {
       if (!isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw error;
@@ -106,5 +114,14 @@ export class JobOutputs {
       });
     }
     return fileWith(entry, { id });
+  }
+
+  async #readBack({ id }: FileEntry, signal: AbortSignal | undefined): Promise<Uint8Array> {
+    const { objects, clock } = this.#manifest;
+    const name = objectKey(id);
+    const bytes = await objects.get(name, { signal, lane: MERGE_LANE });
+    const pace = new Pace(clock, 1);
+    await Sst.openBytes(bytes, { name, timestamp: 0 }).verify(signal, () => pace.step());
+    return bytes;
   }
 }

@@ -1,0 +1,79 @@
+/** A merge that garbage collection overtakes writes its outputs again from what it reads back: damage on that way must not be committed. */
+import { virtualClock } from '@clortho/testkit';
+import { expect, it } from 'vitest';
+import { type OpenOptions, open } from '../src/index.ts';
+import { codeOf, rowsOf } from './support/answers.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
+
+/** Returns what comes of the bytes of an output when they are read back; `reads` counts how often, from 1. */
+type Damage = (bytes: Uint8Array, reads: number) => Uint8Array;
+
+/** Merges two commits while the floor of garbage rises. Returns how that ended and the bytes of an output; the rows are there in any case. */
+async function mergeWith(damage: Damage): Promise<{ code: string; bytes: number }> {
+  const clock = virtualClock();
+  const backends = newBackends();
+  const options: OpenOptions = {
+    ...backends,
+    clock,
+    compaction: 'manual',
+    tuning: { threads: 0, blockBytes: 64 },
+    families: {
+      default: { statistics: [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] },
+    },
+  };
+  const readsOfOutputs = new Map<string, number>();
+  let isMerging = false;
+  let bytes = 0;
+  await using collector = await open('memory:', options);
+  const hooked = hookedObjects(backends.objects, async (call, key) => {
+    if (!isMerging || call !== 'put' || !key.startsWith('sst/')) return;
+    isMerging = false;
+    readsOfOutputs.set(key, 0);
+    for (let pass = 0; pass < 2; pass += 1) {
+      await clock.advance(1000);
+      await collector.gc();
+    }
+  });
+  await using merging = await open('memory:', {
+    ...options,
+    objects: {
+      ...hooked,
+      async get(key, range) {
+        const found = await hooked.get(key, range);
+        const reads = readsOfOutputs.get(key);
+        if (reads === undefined) return found;
+        readsOfOutputs.set(key, reads + 1);
+        bytes = found.length;
+        return damage(found.slice(), reads + 1);
+      },
+    },
+  });
+  const rows = (from: number): string[] => Array.from({ length: 8 }, (_, at) => `key ${from + at}`);
+  for (const from of [10, 18])
+    await merging.write(rows(from).map((key) => ({ type: 'put', key, value: key })));
+  isMerging = true;
+  const code = await codeOf(() => merging.compact());
+  await using reader = await open('memory:', { ...options, readOnly: true });
+  expect(await rowsOf(reader.scan())).toEqual([...rows(10), ...rows(18)].map((key) => `${key}=${key}`));
+  expect((await reader.verify()).findings).toEqual([]);
+  return { code, bytes };
+}
+
+const flipped = (bytes: Uint8Array, at: number): Uint8Array => bytes.with(at, (bytes[at] as number) ^ 1);
+
+it('an output is read back once more if it came with any byte changed, or short', async () => {
+  const { bytes } = await mergeWith((sound) => sound);
+  expect(bytes).toBeGreaterThan(300);
+  for (let at = 0; at < bytes; at += 1) {
+    const changed = await mergeWith((sound, reads) => (reads === 1 ? flipped(sound, at) : sound));
+    expect(changed.code, `byte ${at}`).toBe('none');
+  }
+  for (const length of [0, bytes >> 1, bytes - 1]) {
+    const short = await mergeWith((sound, reads) => (reads === 1 ? sound.subarray(0, length) : sound));
+    expect(short.code, `${length} bytes`).toBe('none');
+  }
+});
+
+it('a merge whose output is damaged where it lies fails, and leaves its inputs', async () => {
+  expect((await mergeWith((sound) => flipped(sound, 0))).code).toBe('CLORTHO_CORRUPT');
+});
