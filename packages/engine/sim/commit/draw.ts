@@ -28,3 +28,8 @@ export function between(random: Random, least: number, most: number): number {
 export function isHeads(random: Random): boolean {
   return random.uint32() % 2 === 1;
 }
+
+/** Tells whether something happens that has this chance, from 0 to 1. */
+export function happens(random: Random, chance: number): boolean {
+  return randomFraction(random) < chance;
+}

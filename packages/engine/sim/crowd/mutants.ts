@@ -1,0 +1,61 @@
+/** Broken rules of the caches and of starting over, each of which the runs must catch. */
+import type { Mutant } from '../commit/mutants/mutant.ts';
+
+const KNOWN_ROWS = 'engine/dist/read/known-rows.js';
+const RUNS_MAX = 400;
+
+/** Seeds in which mutants show: between them, all of them. */
+export const KEPT_SEEDS: readonly number[] = [3, 5, 15, 34, 46, 80, 87];
+
+const mutant = (name: string, file: string, find: string, replace: string): Mutant => ({
+  name,
+  edits: [{ file, find, replace }],
+  runsMax: RUNS_MAX,
+});
+
+/** See the module. */
+export const CROWD_MUTANTS: readonly Mutant[] = [
+  mutant(
+    'an output is written again as it was read back',
+    'engine/dist/maintenance/job-outputs.js',
+    'await Sst.openBytes(',
+    'if (false) Sst.openBytes(',
+  ),
+  mutant(
+    'a checkpoint that came damaged is not fetched again',
+    'manifest/dist/shard-state.js',
+    'error instanceof VanishedSegment || ',
+    'true || ',
+  ),
+  mutant(
+    'a read does not start over for damage',
+    'engine/dist/view/restarts.js',
+    'if (isNew && ',
+    'if (false && ',
+  ),
+  mutant(
+    'what came damaged stays on disk',
+    'engine/dist/view/tables.js',
+    '() => files.distrust(file)',
+    '() => {}',
+  ),
+  mutant(
+    'a scan that starts over reads the newest state',
+    'engine/dist/read/range-scan.js',
+    'timestamp === undefined && state.head.upper <= settled',
+    'timestamp === undefined',
+  ),
+  mutant('a row is known before it was written', KNOWN_ROWS, 'asOf < rows.since || ', ''),
+  mutant(
+    'the commits of others leave known rows as they are',
+    KNOWN_ROWS,
+    'if (newest > commits.last)',
+    'if (false)',
+  ),
+  mutant(
+    'a gap holds before it was found',
+    'engine/dist/read/known-gaps.js',
+    'gap.floor <= time.asOf && gap.expiryAt <= time.expiryAt',
+    'true',
+  ),
+];
