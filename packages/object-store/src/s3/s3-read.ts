@@ -121,13 +121,17 @@ export function s3Reads(
         counters.lists += 1;
         const position = token === undefined ? { StartAfter: after } : { ContinuationToken: token };
         const query = { Bucket, Prefix: prefix, EncodingType: 'url' as const, ...position };
-        return client.send(new sdk.ListObjectsV2Command(query), options);
+        const answer = await client.send(new sdk.ListObjectsV2Command(query), options);
+        // The SDK takes an empty body for an empty listing.
+        if (answer.IsTruncated !== false && answer.NextContinuationToken === undefined)
+          throw new DamagedAnswerError(`the listing does not say whether it goes on: prefix=${prefix}`);
+        return answer;
       });
       for (const { Key, Size } of page.Contents ?? []) {
         const key = page.EncodingType === 'url' ? decodeForm(Key ?? '') : (Key ?? '');
         if (isKey(key)) yield { key, bytes: Size ?? 0 }; // Folder markers of other programs are no blobs.
       }
-      token = page.IsTruncated === true ? page.NextContinuationToken : undefined;
+      token = page.IsTruncated === false ? undefined : page.NextContinuationToken;
     } while (token !== undefined);
   };
 

@@ -52,6 +52,20 @@ test('a put whose answer arrives as garbage knows its own object', async () => {
   expect(server.counters.operations.PutObject).toBe(2);
 });
 
+test('a listing that arrives without its body is asked for again', async () => {
+  const { options } = await testBucket();
+  let emptied = 0;
+  const store = await storeBehind(options, async (answer) => {
+    emptied -= 1;
+    return emptied < 0 ? answer : 'HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n';
+  });
+  await store.put('k', bytesOf('mine'));
+  emptied = 1;
+  const keys: string[] = [];
+  for await (const { key } of store.list('')) keys.push(key);
+  expect(keys).toEqual(['k']);
+});
+
 test('only what failed before it was sent did certainly not land', () => {
   const failed = (code: string): Error => Object.assign(new Error('failed'), { code });
   for (const code of [

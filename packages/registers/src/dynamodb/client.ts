@@ -2,6 +2,7 @@
 import type * as Sdk from '@aws-sdk/client-dynamodb';
 import { clientOptions, silenceSdkNotice } from '../cloud-options.ts';
 import { type LazyClient, lazyClient } from '../lazy-client.ts';
+import { checkAnswers } from './check-answers.ts';
 import type { DynamoDbRegisterOptions } from './options.ts';
 
 /** A DynamoDB client that is loaded when it is needed. */
@@ -12,6 +13,8 @@ export function dynamoDbClient(options: DynamoDbRegisterOptions): DynamoDb {
   return lazyClient(options, async () => {
     silenceSdkNotice();
     const sdk = await import('@aws-sdk/client-dynamodb');
-    return { sdk, client: new sdk.DynamoDBClient(clientOptions(options)) };
+    const client = new sdk.DynamoDBClient(clientOptions(options));
+    checkAnswers(client);
+    return { sdk, client };
   });
 }

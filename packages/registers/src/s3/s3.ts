@@ -122,6 +122,13 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
     return put({ ...change, value }, { IfMatch: unquotedEtags ? etag.replaceAll('"', '') : etag }, signal);
   };
 
+  /** None is ever deleted: a name that leads nowhere may stand for another, which whoever lists would miss. */
+  const readListed = async (key: string, signal: AbortSignal | undefined): Promise<Register> => {
+    const register = await read(key, signal);
+    if (register !== undefined) return register;
+    throw new ClorthoError('CLORTHO_UNAVAILABLE', `a listed register is not there: store=${name} key=${key}`);
+  };
+
   async function* list(below: string, signal: AbortSignal | undefined): AsyncGenerator<Register> {
     let token: string | undefined;
     do {
@@ -131,13 +138,17 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
         signal,
         (error) => awsFailure(name, error),
         () =>
-          s3.use(({ sdk, client }) => {
+          s3.use(async ({ sdk, client }) => {
             const command = new sdk.ListObjectsV2Command({
               Bucket,
               Prefix: prefix + below,
               ContinuationToken,
             });
-            return client.send(command, sendOptions(signal));
+            const answer = await client.send(command, sendOptions(signal));
+            // The SDK takes an empty body for an empty listing.
+            if (answer.IsTruncated !== false && answer.NextContinuationToken === undefined)
+              throw new Error('the listing does not say whether it goes on');
+            return answer;
           }),
       );
       // Consoles make folders as empty objects.
@@ -147,9 +158,7 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
       for (let index = 0; index < keys.length; index += GETS_AT_ONCE) {
         const chunk = keys.slice(index, index + GETS_AT_ONCE);
         counters.reads += chunk.length;
-        for (const register of await Promise.all(chunk.map((key) => read(key, signal)))) {
-          if (register !== undefined) yield register;
-        }
+        yield* await Promise.all(chunk.map((key) => readListed(key, signal)));
       }
       token = page.NextContinuationToken;
     } while (token !== undefined);
