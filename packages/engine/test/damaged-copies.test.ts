@@ -1,4 +1,5 @@
 /** A merge that garbage collection overtakes writes its outputs again from what it reads back: damage on that way must not be committed. */
+import { encodeSst, PUT } from '@clortho/sst';
 import { virtualClock } from '@clortho/testkit';
 import { expect, it } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
@@ -72,6 +73,13 @@ it('an output is read back once more if it came with any byte changed, or short'
     const short = await mergeWith((sound, reads) => (reads === 1 ? sound.subarray(0, length) : sound));
     expect(short.code, `${length} bytes`).toBe('none');
   }
+});
+
+it('an output is read back once more if another file came in its place', async () => {
+  const other = encodeSst([
+    { key: Uint8Array.of(1), timestamp: 1, kind: PUT, value: Uint8Array.of(1) },
+  ]).bytes;
+  expect((await mergeWith((sound, reads) => (reads === 1 ? other : sound))).code).toBe('none');
 });
 
 it('a merge whose output is damaged where it lies fails, and leaves its inputs', async () => {

@@ -394,3 +394,25 @@ it('commits go on beside a checkpoint whose reply is late, and do not name it on
   await using other = await open('memory:', { ...quiet, ...backends, clock });
   expect(await rowsOf(other.scan())).toHaveLength(21);
 });
+
+it('a collector that cannot read what a snapshot holds deletes nothing of it', async () => {
+  const clock = virtualClock();
+  const backends = newBackends();
+  const objects = hookedObjects(backends.objects, (call, key) => {
+    if (call === 'get' && key.startsWith('pin/'))
+      throw new ClorthoError('CLORTHO_CORRUPT', 'damaged on the way');
+  });
+  const options = { ...quiet, ...backends, clock, cacheBytes: 0, tableBytes: 0 };
+  const writer = await open('memory:', options);
+  const collector = await open('memory:', { ...options, objects });
+  await writer.put('k', 'old');
+  const snapshot = await writer.snapshot();
+  await writer.put('k', 'new');
+  await writer.compact();
+  for (let pass = 0; pass < 4; pass += 1) {
+    await clock.advance(1000);
+    expect(await codeOf(() => collector.gc())).toBe('CLORTHO_CORRUPT');
+  }
+  expect(text(await snapshot.get('k'))).toBe('old');
+  await withTime(clock, Promise.all([writer.close(), collector.close()]));
+});

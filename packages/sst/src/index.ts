@@ -16,6 +16,7 @@ export { type MinMax, minMax } from './collector/min-max.ts';
 export type { BlockCursor } from './cursor/block-cursor.ts';
 export { MergingCursor, type Turn } from './cursor/merging-cursor.ts';
 export { ShownRow } from './cursor/shown-row.ts';
+export { FOOTER_BYTES } from './file/footer.ts';
 export type { FilterOptions } from './filter/filter.ts';
 export type { FilterFacts } from './inspect/filter-facts.ts';
 export {
@@ -41,6 +42,7 @@ export {
 } from './merge/block-merge.ts';
 export type { BlockCache, CachePlace } from './reader/block-cache.ts';
 export type { OnProgress } from './reader/block-reader.ts';
+export { checkChecksums } from './reader/check-checksums.ts';
 export type { NeededTimes, SstCursorOptions } from './reader/cursor-options.ts';
 export { fileSource } from './reader/file-source.ts';
 export { FoundRow } from './reader/found-row.ts';

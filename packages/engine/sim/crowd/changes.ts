@@ -50,10 +50,24 @@ export async function keepOnce(world: World): Promise<void> {
   try {
     await CHORES[chore](world, handle);
   } catch (error) {
-    // Merges and collectors do not start over by themselves.
-    const stopsAtDamage = chore === 'compact' || chore === 'gc';
+    // These do not start over by themselves.
+    const stopsAtDamage = chore === 'compact' || chore === 'gc' || chore === 'warm';
     if (stopsAtDamage && isClorthoError(error, 'CLORTHO_CORRUPT') && world.damaged.size > 0) return;
     if (!isExplained(world, error, handle)) throw new Error(chore, { cause: error });
+  }
+}
+
+/** Merges and collects once all has healed: that may only fail for what came damaged before, and still lies in a cache. */
+export async function recover(world: World, { store }: Handle): Promise<void> {
+  for (let failures = 0; ; failures += 1) {
+    try {
+      await store.compact();
+      await store.gc();
+      return;
+    } catch (error) {
+      if (!isClorthoError(error, 'CLORTHO_CORRUPT') || failures >= world.damaged.size)
+        throw new Error('after all had healed', { cause: error });
+    }
   }
 }
 

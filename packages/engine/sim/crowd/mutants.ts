@@ -5,7 +5,7 @@ const KNOWN_ROWS = 'engine/dist/read/known-rows.js';
 const RUNS_MAX = 400;
 
 /** Seeds in which mutants show: between them, all of them. */
-export const KEPT_SEEDS: readonly number[] = [3, 5, 15, 34, 46, 80, 87];
+export const KEPT_SEEDS: readonly number[] = [3, 5, 15, 34, 46, 49, 52, 87];
 
 const mutant = (name: string, file: string, find: string, replace: string): Mutant => ({
   name,
@@ -18,8 +18,8 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
   mutant(
     'an output is written again as it was read back',
     'engine/dist/maintenance/job-outputs.js',
-    'await Sst.openBytes(',
-    'if (false) Sst.openBytes(',
+    'await this.#checks.run(',
+    'if (false) this.#checks.run(',
   ),
   mutant(
     'a checkpoint that came damaged is not fetched again',
@@ -57,5 +57,11 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
     'engine/dist/read/known-gaps.js',
     'gap.floor <= time.asOf && gap.expiryAt <= time.expiryAt',
     'true',
+  ),
+  mutant(
+    'merges fail for good once one has met damage',
+    'engine/dist/maintenance/compaction-job.js',
+    'context.tables.distrust(inputsOf(plan));',
+    'context.tables.readOnce = () => Promise.reject(error);',
   ),
 ];

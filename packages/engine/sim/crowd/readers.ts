@@ -6,8 +6,8 @@ import { type Answer, drawQuestion, type Question } from './questions.ts';
 import type { ReadKind } from './scenario.ts';
 import type { Handle, World } from './world.ts';
 
-/** A read starts over so often, for damage and for files that are gone together. */
-const RESTARTS_MAX = 8;
+/** A read starts over eight times, for damage and for files that are gone together. */
+const DAMAGES_EXCUSING = 4;
 
 /** A read that was answered. */
 export interface Answered {
@@ -37,6 +37,7 @@ export async function readOnce(world: World): Promise<Answered | undefined> {
   const question = drawQuestion(world, kind, family, time);
   const text = `${question.text} in ${family} as of ${asOf ?? 'latest'}`;
   const signal = happens(random, scenario.abortChance) ? soonAborted(world) : undefined;
+  const damagedBefore = world.damaged.size;
   try {
     const answer = await question.ask(handle.store, { family, asOf, atLeast, signal });
     handle.seen = Math.max(handle.seen, first);
@@ -44,15 +45,16 @@ export async function readOnce(world: World): Promise<Answered | undefined> {
     return answer && { text, question, answer, asOf, first, last: states.length };
   } catch (error) {
     if (isClorthoError(error, 'CLORTHO_ABORTED') && signal?.aborted === true) return undefined;
+    const damages = world.damaged.size - damagedBefore;
+    if (isClorthoError(error, 'CLORTHO_CORRUPT') && damages >= DAMAGES_EXCUSING) return undefined;
     if (isExplained(world, error, handle) || isTooLate(world, error, kind, asOf)) return undefined;
     throw new Error(text, { cause: error });
   }
 }
 
 /** Tells whether any call, of a handle or to open one, may have failed so. */
-export function isExplained({ scenario, damaged }: World, error: unknown, handle?: Handle): boolean {
+export function isExplained({ scenario }: World, error: unknown, handle?: Handle): boolean {
   if (isClorthoError(error, 'CLORTHO_CLOSED')) return handle?.isClosed === true;
-  if (isClorthoError(error, 'CLORTHO_CORRUPT')) return damaged.size >= RESTARTS_MAX;
   if (!isClorthoError(error, 'CLORTHO_UNAVAILABLE')) return false;
   return scenario.failureChance > 0 || error.message.startsWith('the store changes faster');
 }

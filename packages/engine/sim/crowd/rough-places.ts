@@ -8,14 +8,14 @@ import { happens, isHeads } from '../commit/draw.ts';
 export function damagingObjects(
   inner: ObjectStore,
   random: Random,
-  chance: number,
+  chance: () => number,
   damaged: Set<string>,
 ): ObjectStore {
   return {
     ...inner,
     async get(key, options) {
       const bytes = await inner.get(key, options);
-      if (bytes.length === 0 || damaged.has(key) || !happens(random, chance)) return bytes;
+      if (bytes.length === 0 || damaged.has(key) || !happens(random, chance())) return bytes;
       damaged.add(key);
       const copy = new Uint8Array(bytes);
       if (isHeads(random)) return copy.subarray(0, randomBelow(random, copy.length));

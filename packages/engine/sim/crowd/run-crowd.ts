@@ -13,7 +13,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isError } from '@clortho/base';
 import type { ScanRow } from '@clortho/engine';
-import { keepOnce, openOnce, writeOnce } from './changes.ts';
+import { isHeads } from '../commit/draw.ts';
+import { keepOnce, openOnce, recover, writeOnce } from './changes.ts';
 import { answerOf } from './questions.ts';
 import { type Answered, areEqual, isRight, readOnce } from './readers.ts';
 import { World } from './world.ts';
@@ -52,6 +53,9 @@ async function live(world: World, problems: string[]): Promise<void> {
     ...Array.from({ length: scenario.readers }, () => repeat(read, 1)),
     ...Array.from({ length: scenario.keepers }, () => repeat(keepOnce, 2)),
   ]);
+  world.heal();
+  // Not always, or nothing but merged files would be verified.
+  if (isHeads(world.random)) for (const handle of handles) await recover(world, handle);
   await Promise.all(handles.map(({ store }) => store.close()));
   const wrong = answers.find((answered) => !isRight(world, answered));
   if (wrong !== undefined) problems.push(`a wrong answer: ${wrong.text}`);

@@ -61,6 +61,8 @@ export class World {
   horizon = 0;
   /** The keys of objects that came damaged. */
   readonly damaged: Set<string> = new Set();
+  readonly #rates: { delay: number; errorBeforeEffect: number; errorAfterEffect: number };
+  #damageChance: number;
   readonly #objects = memoryObjectStore();
   readonly #registers = memoryRegisterStore();
   readonly #directory: string;
@@ -70,19 +72,27 @@ export class World {
     this.random = seededRandom(seed);
     this.scenario = drawScenario(this.random);
     this.#directory = directory;
+    const each = this.scenario.failureChance / 2;
+    this.#rates = { delay: 0.5, errorBeforeEffect: each, errorAfterEffect: each };
+    this.#damageChance = this.scenario.damageChance;
+  }
+
+  /** From now on objects neither fail nor come damaged. */
+  heal(): void {
+    Object.assign(this.#rates, { errorBeforeEffect: 0, errorAfterEffect: 0 });
+    this.#damageChance = 0;
   }
 
   /** Opens the store with the faults of the scenario. */
   openRough(): Promise<Handle> {
     const { clock, random, scenario } = this;
-    const { delayMsMax, failureChance, damageChance, rotChance } = scenario;
+    const { delayMsMax, rotChance } = scenario;
     const plan = { clock, random, delayMsMax, hopsMax: 4 };
-    const rates = { delay: 0.5, errorBeforeEffect: failureChance / 2, errorAfterEffect: failureChance / 2 };
-    const objects = faultyObjectStore(this.#objects, { ...plan, rates });
+    const objects = faultyObjectStore(this.#objects, { ...plan, rates: this.#rates });
     const files = rottingFiles(clock, random, rotChance);
     return this.#open({
       ...scenario.options,
-      objects: damagingObjects(objects, random, damageChance, this.damaged),
+      objects: damagingObjects(objects, random, () => this.#damageChance, this.damaged),
       // Swaps whose outcome is not known are for the simulation of commits.
       registers: faultyRegisterStore(this.#registers, { ...plan, rates: { delay: 0.5 } }),
       clock: this.#restlessClock(),

@@ -12,13 +12,12 @@
  *
  * Invariants:
  * - An output gets a new id as soon as the floor is seen to rise, not only when the merge goes on.
- * - What is read back is checked in full before it is written again: its commit drops the inputs, and with them the only other copy.
+ * - What is read back is checked before it is written again: its commit drops the inputs, and with them the only other copy.
  */
-import { ClorthoError, isClorthoError, limiter } from '@clortho/base';
+import { ClorthoError, copyBytes, equalBytes, isClorthoError, limiter } from '@clortho/base';
 import { type FileEntry, fileWith, type ManifestContext, objectKey } from '@clortho/manifest';
-import { Sst } from '@clortho/sst';
+import { checkChecksums, FOOTER_BYTES } from '@clortho/sst';
 import { Pace } from '../pace.ts';
-import { isDamage } from '../verify/references.ts';
 import { MERGE_LANE } from '../view/stored-files.ts';
 
 /** How many files are copied at a time: each is in memory as a whole. */
@@ -28,6 +27,8 @@ const COPIES_MAX = 4;
 interface Output {
   readonly entry: FileEntry;
   readonly floor: string;
+  /** It has the salt, which every checksum depends on: no other file passes for this one. */
+  readonly footer: Uint8Array;
 }
 
 /** See the module. */
@@ -36,6 +37,8 @@ export class JobOutputs {
   readonly #floor: () => string;
   /** Changes of the list, one at a time. */
   readonly #inOrder = limiter(1);
+  /** One at a time, or their turns would add up. */
+  readonly #checks = limiter(1);
   #outputs: readonly Output[] = [];
   /** A renewal that waits for its turn: it will look at the newest floor, so nobody needs another. */
   #renewal: Promise<void> | undefined;
@@ -50,9 +53,10 @@ export class JobOutputs {
   async add(bytes: Uint8Array, entryOf: (id: string) => FileEntry, signal: AbortSignal): Promise<FileEntry> {
     const floor = this.#floor();
     const entry = entryOf(this.#manifest.ids.mint(floor));
+    const footer = copyBytes(bytes.subarray(-FOOTER_BYTES));
     if (entry.content === undefined) await this.#manifest.objects.put(objectKey(entry.id), bytes, { signal });
     await this.#inOrder.run(async () => {
-      this.#outputs = [...this.#outputs, { entry, floor }];
+      this.#outputs = [...this.#outputs, { entry, floor, footer }];
     });
     await this.renew(signal);
     return entry;
@@ -90,19 +94,20 @@ export class JobOutputs {
     this.#outputs = await Promise.all(
       this.#outputs.map(async (output) => {
         if (!isDue(output)) return output;
-        return few.run(async () => ({ entry: await this.#copy(output.entry, floor, signal), floor }));
+        return few.run(async () => ({ ...output, entry: await this.#copy(output, floor, signal), floor }));
       }),
     );
   }
 
-  async #copy(entry: FileEntry, floor: string, signal: AbortSignal | undefined): Promise<FileEntry> {
+  async #copy(output: Output, floor: string, signal: AbortSignal | undefined): Promise<FileEntry> {
+    const { entry } = output;
     const { ids, objects } = this.#manifest;
     const id = ids.mint(floor);
     if (entry.content !== undefined) return fileWith(entry, { id });
     try {
-      const bytes = await this.#readBack(entry, signal).catch((error: unknown) => {
+      const bytes = await this.#readBack(output, signal).catch((error: unknown) => {
         // It may have come so.
-        if (isDamage(error)) return this.#readBack(entry, signal);
+        if (isClorthoError(error, 'CLORTHO_CORRUPT')) return this.#readBack(output, signal);
         throw error;
       });
       await objects.put(objectKey(id), bytes, { signal });
@@ -116,12 +121,13 @@ export class JobOutputs {
     return fileWith(entry, { id });
   }
 
-  async #readBack({ id }: FileEntry, signal: AbortSignal | undefined): Promise<Uint8Array> {
+  async #readBack({ entry, footer }: Output, signal: AbortSignal | undefined): Promise<Uint8Array> {
     const { objects, clock } = this.#manifest;
-    const name = objectKey(id);
-    const bytes = await objects.get(name, { signal, lane: MERGE_LANE });
-    const pace = new Pace(clock, 1);
-    await Sst.openBytes(bytes, { name, timestamp: 0 }).verify(signal, () => pace.step());
+    const key = objectKey(entry.id);
+    const bytes = await objects.get(key, { signal, lane: MERGE_LANE });
+    if (!equalBytes(bytes.subarray(-FOOTER_BYTES), footer))
+      throw new ClorthoError('CLORTHO_CORRUPT', `an output does not end as it was written: object=${key}`);
+    await this.#checks.run(() => new Pace(clock, 1).run(checkChecksums(bytes, key)));
     return bytes;
   }
 }

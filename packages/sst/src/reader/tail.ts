@@ -134,7 +134,8 @@ export async function readExactly(
   return bytes;
 }
 
-function checkSize(size: number, name: string): void {
+/** Throws `CLORTHO_CORRUPT` unless a file of `size` bytes has room for a footer. */
+export function checkSize(size: number, name: string): void {
   if (!Number.isSafeInteger(size) || size < FOOTER_BYTES) {
     throw corruptFile(name, 0, `not an sst: size ${size} is below that of a footer`);
   }

@@ -1,8 +1,9 @@
-import { isClorthoError } from '@clortho/base';
+import { allSteps, ClorthoError, isClorthoError } from '@clortho/base';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { CodecName } from '../../src/codec/codec.ts';
 import { codecNames } from '../../src/codec/registry.ts';
 import { minMax } from '../../src/collector/min-max.ts';
+import { checkChecksums } from '../../src/reader/check-checksums.ts';
 import { Sst } from '../../src/reader/sst.ts';
 import { DELETE, PUT, ROW, type Row } from '../../src/row.ts';
 import { encodeSst } from '../../src/writer/encode-sst.ts';
@@ -69,6 +70,17 @@ describe.each(kinds)(
       }
       // Checksums cover every bit: none is without consequence.
       expect(refused).toBe(whole.length * 8);
+    });
+
+    it('passes the check of its checksums only whole, with no bit flipped', () => {
+      const check = (bytes: Uint8Array) => () => allSteps(checkChecksums(bytes));
+      expect(check(whole)).not.toThrow();
+      for (let at = 0; at < whole.length; at += 1) {
+        expect(check(whole.subarray(0, at)), `length ${at}`).toThrow(ClorthoError);
+        expect(check(whole.with(at, (whole[at] as number) ^ (1 << (at & 7)))), `byte ${at}`).toThrow(
+          ClorthoError,
+        );
+      }
     });
 
     it('with bytes lost or added in the middle is refused', () => {
