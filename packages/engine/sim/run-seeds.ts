@@ -11,6 +11,7 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { countOf, say } from './command-line.ts';
 import type { Mutant } from './commit/mutants/mutant.ts';
 import { mutatedCopy } from './commit/mutated-copy.ts';
 
@@ -96,15 +97,4 @@ async function runsToCatch(
   for (let run = 0; run < keptSeeds.length + mutant.runsMax; run += 1)
     if ((await mutated(keptSeeds[run] ?? seed + run - keptSeeds.length)) !== undefined) return run + 1;
   return undefined;
-}
-
-function say(text: string): void {
-  process.stdout.write(`${text}\n`);
-}
-
-function countOf(name: string, text: string): number {
-  const count = Number(text);
-  if (Number.isSafeInteger(count) && count >= 0) return count;
-  process.stderr.write(`--${name} is a count: ${text}\n`);
-  process.exit(2);
 }

@@ -1,8 +1,11 @@
 /** A merge that garbage collection overtakes writes its outputs again from what it reads back: damage on that way must not be committed. */
+import { type ManifestContext, objectKey } from '@clortho/manifest';
 import { encodeSst, PUT } from '@clortho/sst';
 import { virtualClock } from '@clortho/testkit';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { fileEntryOf } from '../src/commit/file-entry-of.ts';
 import { type OpenOptions, open } from '../src/index.ts';
+import { JobOutputs } from '../src/maintenance/job-outputs.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 
@@ -84,4 +87,21 @@ it('an output is read back once more if another file came in its place', async (
 
 it('a merge whose output is damaged where it lies fails, and leaves its inputs', async () => {
   expect((await mergeWith((sound) => flipped(sound, 0))).code).toBe('CLORTHO_CORRUPT');
+});
+
+it('an output gets its new id at once though it came damaged: the next pass may come before the commit', async () => {
+  const { objects } = newBackends();
+  const context = { objects, clock: virtualClock(), ids: { mint: (floor: string) => floor } };
+  let floor = 'a';
+  const outputs = new JobOutputs(context as unknown as ManifestContext, () => floor);
+  const { bytes, summary } = encodeSst([
+    { key: Uint8Array.of(1), timestamp: 1, kind: PUT, value: Uint8Array.of(1) },
+  ]);
+  const place = { family: 0, tier: 'current', level: 0, run: 0, uniform: false } as const;
+  const { signal } = new AbortController();
+  await outputs.add(bytes, (id) => fileEntryOf(summary, { id, ...place }), signal);
+  floor = 'b';
+  vi.spyOn(objects, 'get').mockResolvedValueOnce(flipped(bytes, 0));
+  await outputs.renew(signal);
+  expect(await objects.get(objectKey('b'))).toEqual(bytes);
 });

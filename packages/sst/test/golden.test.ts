@@ -1,7 +1,8 @@
-import { compareBytes, isClorthoError } from '@clortho/base';
+import { allSteps, compareBytes, isClorthoError } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { codecNames } from '../src/codec/registry.ts';
 import type { CollectorDefinition } from '../src/collector/collector.ts';
+import { checkChecksums } from '../src/reader/check-checksums.ts';
 import { Sst } from '../src/reader/sst.ts';
 import type { RangeDelete } from '../src/row.ts';
 import { encodeSst } from '../src/writer/encode-sst.ts';
@@ -205,4 +206,8 @@ describe('a golden file with a footer of its own', () => {
     expect(outcomeOf(bytes)).toEqual({ reader: 'CLORTHO_UNSUPPORTED', naive: 'R25 unsupported' });
     expect(() => Sst.openBytes(bytes)).toThrow('unknown filter family: id=250');
   });
+});
+
+it.each(readable)('the checksums of $name are sound', ({ bytes }) => {
+  expect(() => allSteps(checkChecksums(bytes))).not.toThrow();
 });

@@ -13,6 +13,7 @@ import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { countOf, say } from '../command-line.ts';
 import { runFleet } from './fleet.ts';
 import { MUTANTS, type Mutant } from './mutants.ts';
 import { mutatedCopy } from './mutated-copy.ts';
@@ -116,15 +117,4 @@ function show({ seed: failed, problems, trace }: RunResult): void {
   process.stderr.write(
     `    its trace is in ${join(folder, `${failed}.txt`)}; again: pnpm sim:commit --runs 1 --seed ${failed}\n`,
   );
-}
-
-function say(text: string): void {
-  process.stdout.write(`${text}\n`);
-}
-
-function countOf(name: string, text: string): number {
-  const count = Number(text);
-  if (Number.isSafeInteger(count) && count >= 0) return count;
-  process.stderr.write(`--${name} is a count: ${text}\n`);
-  process.exit(2);
 }

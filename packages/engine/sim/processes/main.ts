@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { seededRandom, systemRandom } from '@clortho/base';
+import { countOf } from '../command-line.ts';
 import { runProcesses } from './run-processes.ts';
 
 const SHOWN_MAX = 20;
@@ -55,10 +56,3 @@ if (totals !== undefined) {
   writeFileSync(totals, JSON.stringify({ passed: isRight ? 1 : 0, failed: isRight ? 0 : 1 }));
 }
 process.exitCode = problems.length === 0 ? 0 : 1;
-
-function countOf(name: string, text: string): number {
-  const count = Number(text);
-  if (Number.isSafeInteger(count) && count >= 0) return count;
-  process.stderr.write(`--${name} is a count: ${text}\n`);
-  process.exit(2);
-}

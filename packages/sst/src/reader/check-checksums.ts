@@ -1,7 +1,7 @@
 /** Whether the bytes of a file are those that were written, at the speed of the checksum: nothing but the index is decoded. */
 import type { Steps } from '@clortho/base';
 import { decodeBlockIndex } from '../block-index/decode-block-index.ts';
-import { decodeFooter, FEATURE_TIMESTAMPS_ABSENT, FOOTER_BYTES } from '../file/footer.ts';
+import { decodeFooter, FOOTER_BYTES } from '../file/footer.ts';
 import { type BlockOrigin, checkStoredBlock, decodeStoredBlock } from '../file/stored-block.ts';
 import { BLOCK_BYTES_MAX } from '../limits.ts';
 import { checkSize } from './tail.ts';
@@ -19,9 +19,8 @@ export function* checkChecksums(bytes: Uint8Array, name = 'sst'): Steps<void> {
   const indexAt = footer.dataBytes + footer.partitionBytes;
   let offset = indexAt + footer.index.stored;
   const section = decodeStoredBlock(bytes.subarray(indexAt, offset), footer.index.raw, indexAt, origin);
-  const timestamp = (footer.required & FEATURE_TIMESTAMPS_ABSENT) === 0 ? undefined : 0;
   const partitions = bytes.subarray(footer.dataBytes, indexAt);
-  const index = decodeBlockIndex(section, partitions, footer, origin, timestamp);
+  const index = decodeBlockIndex(section, partitions, footer, origin, undefined);
   for (const { stored } of [footer.filter, footer.rangeDeletes, footer.properties]) {
     yield;
     if (stored > 0) checkStoredBlock(bytes.subarray(offset, offset + stored), offset, origin);
