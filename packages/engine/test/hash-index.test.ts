@@ -77,7 +77,7 @@ describe('a hash index', () => {
     let hits = 0;
     fc.assert(
       fc.property(
-        fc.array(file, { maxLength: 3 }),
+        fc.array(file, { minLength: 1, maxLength: 3 }),
         fc.constantFrom(200, 4096, 90_000),
         (files, blockBytes) => {
           const { index, add, find } = newIndex(64 * MIB);
@@ -92,7 +92,7 @@ describe('a hash index', () => {
           hits += index.stats.hits;
         },
       ),
-      { numRuns: 30 },
+      { numRuns: 60 },
     );
     expect(hits).toBeGreaterThan(500);
   });
