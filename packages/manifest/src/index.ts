@@ -35,11 +35,13 @@ export {
   settledTimestamp,
 } from './head.ts';
 export type { ManifestContext } from './manifest-context.ts';
+export { onceMoreIfDamaged } from './once-more.ts';
 export {
   decodePinObject,
   decodePins,
   encodePinObject,
   encodePins,
+  loadPinObject,
   PINS_PREFIX,
   type Pin,
   type Pins,

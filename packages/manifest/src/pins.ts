@@ -11,7 +11,9 @@
  * - A session renews by changing its register; whoever saw it unchanged for a full lease may end it, once.
  * - A pin is never copied or lowered.
  */
+import type { ObjectStore } from '@clortho/object-store';
 import { FieldReader } from './fields.ts';
+import { onceMoreIfDamaged } from './once-more.ts';
 import { decodeRecord, encodeRecord, type RecordKind } from './record.ts';
 
 /** All sessions' registers begin with this. */
@@ -97,4 +99,17 @@ export function encodePinObject(heads: readonly Uint8Array[]): Uint8Array {
 export function decodePinObject(bytes: Uint8Array, name: string): Uint8Array[] {
   const fields = new FieldReader(decodeRecord(PIN_RECORD, bytes, name), 1, name);
   return fields.list((value) => new FieldReader([value], 1, name).bytes());
+}
+
+/**
+ * Returns the encoded heads that the pin object of this key keeps. One that is damaged is fetched once more.
+ *
+ * @throws {ClorthoError} `CLORTHO_NOT_FOUND`, `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`; what the objects throw.
+ */
+export function loadPinObject(
+  objects: ObjectStore,
+  key: string,
+  signal?: AbortSignal,
+): Promise<Uint8Array[]> {
+  return onceMoreIfDamaged(async () => decodePinObject(await objects.get(key, { signal }), key));
 }

@@ -13,6 +13,7 @@ import { ClorthoError, isClorthoError } from '@clortho/base';
 import type { ObjectStore } from '@clortho/object-store';
 import { decodeHead, decodeSegment } from './codec.ts';
 import type { Head } from './head.ts';
+import { onceMoreIfDamaged } from './once-more.ts';
 import { type Segment, type SegmentReference, segmentKey } from './segment.ts';
 import { applyChange, type ShardFiles } from './shard-files.ts';
 
@@ -109,12 +110,7 @@ export async function loadSegment(
   reference: SegmentReference,
   signal?: AbortSignal,
 ): Promise<Segment> {
-  try {
-    return await fetchSegment(objects, head, reference, signal);
-  } catch (error) {
-    if (error instanceof VanishedSegment || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
-    return fetchSegment(objects, head, reference, signal);
-  }
+  return onceMoreIfDamaged(() => fetchSegment(objects, head, reference, signal));
 }
 
 async function fetchSegment(

@@ -4,7 +4,7 @@ import type { Store } from '@clortho/engine';
 import type { ModelOperation } from '@clortho/testkit';
 import { between, isHeads, pick, pickWeighted } from '../commit/draw.ts';
 import { FIRST_BYTE_MAX } from './questions.ts';
-import { isExplained } from './readers.ts';
+import { isExplained, isOverwhelmed } from './readers.ts';
 import type { Chore, FamilyName } from './scenario.ts';
 import type { Handle, World } from './world.ts';
 
@@ -47,27 +47,22 @@ export async function writeOnce(world: World): Promise<void> {
 export async function keepOnce(world: World): Promise<void> {
   const chore = pickWeighted(world.random, world.scenario.chores);
   const handle = pick(world.random, world.handles);
+  const damagedBefore = world.damaged.size;
   try {
     await CHORES[chore](world, handle);
   } catch (error) {
-    // These do not start over by themselves.
-    const stopsAtDamage = chore === 'compact' || chore === 'gc' || chore === 'warm';
-    if (stopsAtDamage && isClorthoError(error, 'CLORTHO_CORRUPT') && world.damaged.size > 0) return;
+    if ((chore === 'compact' || chore === 'warm') && isOverwhelmed(world, error, damagedBefore)) return;
     if (!isExplained(world, error, handle)) throw new Error(chore, { cause: error });
   }
 }
 
-/** Merges and collects once all has healed: that may only fail for what came damaged before, and still lies in a cache. */
-export async function recover(world: World, { store }: Handle): Promise<void> {
-  for (let failures = 0; ; failures += 1) {
-    try {
-      await store.compact();
-      await store.gc();
-      return;
-    } catch (error) {
-      if (!isClorthoError(error, 'CLORTHO_CORRUPT') || failures >= world.damaged.size)
-        throw new Error('after all had healed', { cause: error });
-    }
+/** Merges and collects once all has healed, although what came damaged before may still lie in a cache. */
+export async function recover({ store }: Handle): Promise<void> {
+  try {
+    await store.compact();
+    await store.gc();
+  } catch (error) {
+    throw new Error('after all had healed', { cause: error });
   }
 }
 
@@ -81,6 +76,10 @@ const CHORES: Readonly<Record<Chore, (world: World, handle: Handle) => Promise<u
     const horizon = world.pastTime();
     world.horizon = Math.max(world.horizon, horizon);
     await store.truncateHistory(horizon);
+  },
+  async verify(_, { store }) {
+    const [finding] = (await store.verify()).findings;
+    if (finding !== undefined) throw new Error(`${finding.problem}: ${finding.message}`);
   },
   reopen: async (world) => world.handles.length > 1 && openOnce(world, 1),
 };

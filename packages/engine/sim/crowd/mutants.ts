@@ -24,14 +24,32 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
   mutant(
     'a checkpoint that came damaged is not fetched again',
     'manifest/dist/shard-state.js',
-    'error instanceof VanishedSegment || ',
-    'true || ',
+    'onceMoreIfDamaged(() => ',
+    '(',
+  ),
+  mutant(
+    'nor is what a snapshot holds',
+    'manifest/dist/pins.js',
+    'return onceMoreIfDamaged(',
+    'return ((read) => read())(',
+  ),
+  mutant(
+    'verifying takes a file that came damaged for a damaged one',
+    'engine/dist/verify/verify-file.js',
+    'await onceMoreIfDamaged(',
+    'await ((read) => read())(',
+  ),
+  mutant(
+    'compaction on demand ends at a file that came damaged',
+    'engine/dist/maintenance/compactor.js',
+    '!startsOverFor(error, restarts)',
+    'true',
   ),
   mutant(
     'a read does not start over for damage',
     'engine/dist/view/restarts.js',
-    'if (isNew && ',
-    'if (false && ',
+    'if (startsOverFor(error, restarts))',
+    'if (false)',
   ),
   mutant(
     'what came damaged stays on disk',

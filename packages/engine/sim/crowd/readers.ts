@@ -45,11 +45,15 @@ export async function readOnce(world: World): Promise<Answered | undefined> {
     return answer && { text, question, answer, asOf, first, last: states.length };
   } catch (error) {
     if (isClorthoError(error, 'CLORTHO_ABORTED') && signal?.aborted === true) return undefined;
-    const damages = world.damaged.size - damagedBefore;
-    if (isClorthoError(error, 'CLORTHO_CORRUPT') && damages >= DAMAGES_EXCUSING) return undefined;
+    if (isOverwhelmed(world, error, damagedBefore)) return undefined;
     if (isExplained(world, error, handle) || isTooLate(world, error, kind, asOf)) return undefined;
     throw new Error(text, { cause: error });
   }
+}
+
+/** Tells whether a call may have failed so because more answers came damaged than it starts over for, since `damagedBefore` had. */
+export function isOverwhelmed({ damaged }: World, error: unknown, damagedBefore: number): boolean {
+  return isClorthoError(error, 'CLORTHO_CORRUPT') && damaged.size - damagedBefore >= DAMAGES_EXCUSING;
 }
 
 /** Tells whether any call, of a handle or to open one, may have failed so. */

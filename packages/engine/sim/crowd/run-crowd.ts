@@ -55,7 +55,7 @@ async function live(world: World, problems: string[]): Promise<void> {
   ]);
   world.heal();
   // Not always, or nothing but merged files would be verified.
-  if (isHeads(world.random)) for (const handle of handles) await recover(world, handle);
+  if (isHeads(world.random)) for (const handle of handles) await recover(handle);
   await Promise.all(handles.map(({ store }) => store.close()));
   const wrong = answers.find((answered) => !isRight(world, answered));
   if (wrong !== undefined) problems.push(`a wrong answer: ${wrong.text}`);

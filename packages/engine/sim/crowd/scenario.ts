@@ -14,7 +14,7 @@ export type FamilyName = 'default' | 'folded' | 'fleeting' | 'events';
 /** The ways to read. */
 export type ReadKind = 'get' | 'peek' | 'getMany' | 'scan' | 'chunks' | 'pruned' | 'history' | 'snapshot';
 /** What is done beside reading and writing. */
-export type Chore = 'rest' | 'compact' | 'gc' | 'split' | 'truncate' | 'warm' | 'reopen';
+export type Chore = 'rest' | 'compact' | 'gc' | 'split' | 'truncate' | 'warm' | 'verify' | 'reopen';
 
 /** See the module. Chances are from 0 to 1. */
 export interface Scenario {
@@ -89,7 +89,7 @@ export function drawScenario(random: Random): Scenario {
       : [[1, one<FamilyName>('default', 'folded', 'fleeting', 'events')]],
     operations: mix('put', 'merge', 'merge', 'del', 'del', 'deleteRange'),
     reads: mix('get', 'peek', 'getMany', 'scan', 'scan', 'chunks', 'pruned', 'history', 'snapshot'),
-    chores: mix('rest', 'compact', 'gc', 'gc', 'split', 'truncate', 'warm', 'reopen'),
+    chores: mix('rest', 'compact', 'gc', 'gc', 'split', 'truncate', 'warm', 'verify', 'reopen'),
     hasDisk: one(false, false, true),
     delayMsMax: one(1, 10, 50),
     abortChance: one(0, 0.05, 0.3),

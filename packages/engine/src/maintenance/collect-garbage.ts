@@ -16,8 +16,8 @@ import { ClorthoError, idAtTime, isClorthoError, throwIfAborted, timeOfId } from
 import {
   allFiles,
   decodeHead,
-  decodePinObject,
   decodeShardMap,
+  loadPinObject,
   loadState,
   type ManifestContext,
   objectKey,
@@ -213,7 +213,7 @@ export class GarbageCollector {
   async #readPin(key: string): Promise<ReadonlySet<string>> {
     const { manifest, store } = this.#context;
     const keys = new Set([key]);
-    const heads = decodePinObject(await manifest.objects.get(key), key);
+    const heads = await loadPinObject(manifest.objects, key);
     await overlapping(heads.length, SHARDS_AT_ONCE, async (at) => {
       const bytes = heads[at] as Uint8Array;
       const { shard, store: owner } = decodeHead(bytes, key);

@@ -50,6 +50,7 @@ import { observedJob } from '../metrics/observed-job.ts';
 import type { StoreEvent, TimeMode, Tuning } from '../options.ts';
 import { Pace } from '../pace.ts';
 import type { HeldReader } from '../snapshot/held.ts';
+import { startsOverFor } from '../view/restarts.ts';
 import { newestCommit, stateOfShard } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -275,7 +276,7 @@ export class Compactor {
 
   /**
    * Does all there is to do in a place with what was committed before: writers that go on would be followed for ever. Ends with its own
-   * jobs, the first error of which it throws.
+   * jobs, the first error of which it throws; one that meets damage is planned again, as a read starts over.
    */
   async #compactPlace(place: Place, signal: AbortSignal): Promise<void> {
     const upper = stateOfShard(this.#context.keeper.view, place.shard)?.head.upper ?? 0;
@@ -288,6 +289,7 @@ export class Compactor {
       before?.current.filter((file) => file.medianExpiry !== undefined).map(({ id }) => id),
     );
     const failures: unknown[] = [];
+    const restarts: string[] = [];
     const jobs = new Set<Job>();
     /** Tells whether something from before waits for others' jobs. A log's stays in delta for good, as expiring rows may in Current: they wait for who takes them. */
     const isAwaited = (running: readonly Job[]): boolean => {
@@ -307,7 +309,9 @@ export class Compactor {
         const files = committedAfter(upper, deltaOf(state));
         return files.length === 0 ? [] : [{ kind: 'drop', files, reason: 'was committed later' }];
       },
-      onFailure: (_, error) => failures.push(error),
+      onFailure: (_, error) => {
+        if (!startsOverFor(error, restarts)) failures.push(error);
+      },
       signal,
     };
     try {

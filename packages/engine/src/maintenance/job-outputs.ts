@@ -15,7 +15,13 @@
  * - What is read back is checked before it is written again: its commit drops the inputs, and with them the only other copy.
  */
 import { ClorthoError, copyBytes, equalBytes, isClorthoError, limiter } from '@clortho/base';
-import { type FileEntry, fileWith, type ManifestContext, objectKey } from '@clortho/manifest';
+import {
+  type FileEntry,
+  fileWith,
+  type ManifestContext,
+  objectKey,
+  onceMoreIfDamaged,
+} from '@clortho/manifest';
 import { checkChecksums, FOOTER_BYTES } from '@clortho/sst';
 import { Pace } from '../pace.ts';
 import { MERGE_LANE } from '../view/stored-files.ts';
@@ -105,11 +111,7 @@ export class JobOutputs {
     const id = ids.mint(floor);
     if (entry.content !== undefined) return fileWith(entry, { id });
     try {
-      const bytes = await this.#readBack(output, signal).catch((error: unknown) => {
-        // It may have come so.
-        if (isClorthoError(error, 'CLORTHO_CORRUPT')) return this.#readBack(output, signal);
-        throw error;
-      });
+      const bytes = await onceMoreIfDamaged(() => this.#readBack(output, signal));
       await objects.put(objectKey(id), bytes, { signal });
     } catch (error) {
       if (!isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw error;

@@ -6,18 +6,19 @@ import type { ObjectStore } from '@clortho/object-store';
 const FILES_MAX = 16;
 const BYTES_MAX = 16 * 1024 * 1024;
 
-/** Returns a function that gives the bytes of one of `files` after the other. The requests end with `signal`. */
+/** Returns a function that gives the bytes of one of `files` after the other, and those of the last one anew. The requests end with `signal`. */
 export function fetchedAhead(
   objects: ObjectStore,
   files: readonly FileEntry[],
   signal: AbortSignal,
-): () => Promise<Uint8Array> {
+): (file: FileEntry) => Promise<Uint8Array> {
   const fetch = async ({ id, content }: FileEntry): Promise<Uint8Array> =>
     content ?? objects.get(objectKey(id), { signal });
   const asked: Promise<Uint8Array>[] = [];
   let turn = 0;
-  return () => {
-    const own = asked.shift() ?? fetch(files[turn] as FileEntry);
+  return (wanted) => {
+    if (wanted !== files[turn]) return fetch(wanted);
+    const own = asked.shift() ?? fetch(wanted);
     turn += 1;
     let bytes = 0;
     for (const [at, file] of files.slice(turn, turn + FILES_MAX).entries()) {

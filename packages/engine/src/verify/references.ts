@@ -10,10 +10,10 @@ import { ClorthoError, isClorthoError } from '@clortho/base';
 import {
   allFiles,
   decodeHead,
-  decodePinObject,
   decodePins,
   type FileEntry,
   headKey,
+  loadPinObject,
   loadState,
   type ManifestContext,
   objectKey,
@@ -153,7 +153,7 @@ class ReferencesReading {
     this.#objects.add(key);
     const hold = new Set<ShardState>();
     try {
-      for (const bytes of decodePinObject(await manifest.objects.get(key), key)) {
+      for (const bytes of await loadPinObject(manifest.objects, key, this.#signal)) {
         const { shard } = decodeHead(bytes, key);
         hold.add(await loadState(manifest.objects, { store, shard }, bytes, undefined, this.#signal));
       }

@@ -1,12 +1,13 @@
 /** One object against itself and against the entries that list it. */
 import { type Clock, isClorthoError, throwIfAborted } from '@clortho/base';
-import { horizonOf, NO_FILES, objectKey } from '@clortho/manifest';
+import { type FileEntry, horizonOf, NO_FILES, objectKey, onceMoreIfDamaged } from '@clortho/manifest';
 import { DELETE, type RowKind, Sst } from '@clortho/sst';
 import type { HistoryEntry } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { Pace } from '../pace.ts';
 import { holdsKey } from '../read/file-bounds.ts';
 import { readHistory } from '../read/read-history.ts';
+import { startsOverFor } from '../view/restarts.ts';
 import { type StoreView, shardInterval } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import type { Tables } from '../view/tables.ts';
@@ -33,14 +34,14 @@ export interface VerifiedFile {
 }
 
 /**
- * Reads a file that `listed` list, which are several if it is in several parts or shards. `fetch` is called once, for its bytes.
+ * Reads a file that `listed` list, which are several if it is in several parts or shards. `fetch` is called for its bytes, and once more if they are damaged.
  *
  * @throws what the objects throw, damage aside.
  */
 export async function verifyFile(
   context: FileContext,
   listed: readonly [ListedFile, ...ListedFile[]],
-  fetch: () => Promise<Uint8Array>,
+  fetch: (file: FileEntry) => Promise<Uint8Array>,
   signal: AbortSignal | undefined,
 ): Promise<VerifiedFile> {
   const [{ entry }] = listed;
@@ -51,24 +52,22 @@ export async function verifyFile(
     findings.push({ problem, at, shard: one.state.head.shard, family: family?.record.name, message });
   };
   if (family === undefined) report('entry', `the store has no such family: family=${entry.family}`);
-  let bytes: Uint8Array;
-  try {
-    bytes = await fetch();
-  } catch (error) {
-    if (!isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw error;
-    report('missing', 'the object is gone');
-    return { findings, rows: 0, problems: undefined, isMissing: true };
-  }
-  let sst: Sst;
   const pace = new Pace(context.clock, 1);
   const collectors = family?.collectors ?? [];
+  let sst: Sst;
   try {
-    sst = Sst.openBytes(bytes, { name: at, timestamp: 0, collectors: storedCollectors(collectors) });
-    await sst.verify(signal, () => pace.step());
+    sst = await onceMoreIfDamaged(async () => {
+      const options = { name: at, timestamp: 0, collectors: storedCollectors(collectors) };
+      const opened = Sst.openBytes(await fetch(entry), options);
+      await opened.verify(signal, () => pace.step());
+      return opened;
+    });
   } catch (error) {
-    if (!isDamage(error)) throw error;
-    report('damaged', error.message);
-    return { findings, rows: 0, problems: undefined, isMissing: false };
+    const isMissing = isClorthoError(error, 'CLORTHO_NOT_FOUND');
+    if (isMissing) report('missing', 'the object is gone');
+    else if (isDamage(error)) report('damaged', error.message);
+    else throw error;
+    return { findings, rows: 0, problems: undefined, isMissing };
   }
   for (const one of listed) {
     for (const message of differencesOf(one.entry, sst.summary)) report('entry', message, one);
@@ -117,19 +116,24 @@ async function lostRows(
       if (timestamp <= horizon || !isWithin(row.key, start, end)) continue;
       const target = { tables, family, files, time };
       const span = { from: timestamp, to: timestamp + 1, horizon, versions: 0 };
-      const versions = await allOf(readHistory(target, row.key, span, undefined, signal)).catch(
-        nothingIfUnreadable,
-      );
+      const versions = await allOf(() => readHistory(target, row.key, span, undefined, signal));
       if (versions !== undefined && !tells(versions, row.kind, timestamp)) lost.push(row);
     }
   }
   return lost;
 }
 
-async function allOf(versions: AsyncIterable<HistoryEntry>): Promise<HistoryEntry[]> {
-  const all: HistoryEntry[] = [];
-  for await (const version of versions) all.push(version);
-  return all;
+/** Returns the versions of a key; `undefined` if nobody can tell. */
+async function allOf(read: () => AsyncIterable<HistoryEntry>): Promise<readonly HistoryEntry[] | undefined> {
+  for (const restarts: string[] = []; ; ) {
+    try {
+      const all: HistoryEntry[] = [];
+      for await (const version of read()) all.push(version);
+      return all;
+    } catch (error) {
+      if (!startsOverFor(error, restarts)) return nothingIfUnreadable(error);
+    }
+  }
 }
 
 function isWithin(key: Uint8Array, start: Uint8Array, end: Uint8Array | undefined): boolean {

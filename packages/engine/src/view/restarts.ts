@@ -33,9 +33,15 @@ export async function viewAfter(
     if (restarts.push(error.message) > RESTARTS_MAX) throw outrun(error);
     return newer;
   }
-  const isNew = isClorthoError(error, 'CLORTHO_CORRUPT') && !restarts.includes(error.message);
-  if (isNew && restarts.push(error.message) <= RESTARTS_MAX) return view;
+  if (startsOverFor(error, restarts)) return view;
   throw error;
+}
+
+/** Tells whether work starts over for an error: for damage that is not among `restarts` yet, which get it. */
+export function startsOverFor(error: unknown, restarts: string[]): boolean {
+  if (error instanceof VanishedFile) return false;
+  const isNew = isClorthoError(error, 'CLORTHO_CORRUPT') && !restarts.includes(error.message);
+  return isNew && restarts.push(error.message) <= RESTARTS_MAX;
 }
 
 /** Returns the error of a read that has started over as often as it may, each time for another reason. */
