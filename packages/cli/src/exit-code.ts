@@ -3,7 +3,7 @@
  *
  *     0  it did what was asked
  *     1  it failed
- *     2  it was called wrongly: fix the call, nothing was changed by it, but for the rows that `load` says it has loaded
+ *     2  it was called wrongly: fix the call, nothing was changed by it, but for the rows that `load` or `import` say they have written
  *     3  what was asked for is not there: a key, a file, a store
  *     130, 143  it was interrupted by SIGINT or SIGTERM
  *

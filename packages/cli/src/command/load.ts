@@ -4,16 +4,16 @@
  * Invariants:
  * - Batches are written one after the other: what was loaded when it failed is the beginning of the file.
  */
-import { open } from 'node:fs/promises';
-import type { Readable } from 'node:stream';
-import { abortedError, ClorthoError, isClorthoError, systemClock, throwIfAborted } from '@clortho/base';
+import { abortedError, ClorthoError, systemClock, throwIfAborted } from '@clortho/base';
 import type { Operation, Store, Timestamp } from '@clortho/engine';
 import { Command, Option } from 'commander';
 import { parseCount } from '../input/count.ts';
+import { openSource, type Source } from '../input/open-source.ts';
 import { type RecordFormat, readRecords, type SourceRecord } from '../input/read-records.ts';
 import { rowOf } from '../input/record-rows.ts';
 import { formatCount, formatDuration } from '../output/format.ts';
 import { type Progress, showProgress, silentProgress } from '../output/progress.ts';
+import { afterRows } from '../store/after-rows.ts';
 import { withStore } from '../store/with-store.ts';
 import type { CommandContext, GlobalOptions } from './command-context.ts';
 import { interruptible } from './interruptible.ts';
@@ -27,13 +27,6 @@ interface LoadOptions extends GlobalOptions {
   readonly batch: number;
   readonly family?: string;
   readonly timestamp?: Timestamp;
-}
-
-/** A source of bytes; `total` is unknown for standard input. */
-interface Source {
-  readonly stream: Readable;
-  readonly total: number | undefined;
-  bytesRead(): number;
 }
 
 /** Returns the command. */
@@ -123,25 +116,11 @@ async function loadRecords(
     }
     if (batch.length > 0) await commit();
   } catch (error) {
-    if (rows === 0 || !isClorthoError(error, 'CLORTHO_INVALID')) throw error;
-    throw new ClorthoError('CLORTHO_INVALID', `${error.message} loaded=${rows}`, { cause: error });
+    throw afterRows(error, 'loaded', rows);
   } finally {
     signal.removeEventListener('abort', onAbort);
   }
   return rows;
-}
-
-async function openSource(file: string): Promise<Source> {
-  if (file === '-') return { stream: process.stdin, total: undefined, bytesRead: () => 0 };
-  try {
-    const handle = await open(file);
-    const { size: total } = await handle.stat();
-    const stream = handle.createReadStream();
-    return { stream, total, bytesRead: () => stream.bytesRead };
-  } catch (cause) {
-    const facts = `file=${file} error=${(cause as NodeJS.ErrnoException).code}`;
-    throw new ClorthoError('CLORTHO_NOT_FOUND', `the file cannot be read: ${facts}`, { cause });
-  }
 }
 
 function formatOf(file: string): RecordFormat {

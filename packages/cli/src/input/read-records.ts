@@ -57,6 +57,9 @@ async function* readCsv(
 }
 
 function checkedColumns(names: string[], wanted: readonly string[] = names): string[] {
+  // The parser leaves it out.
+  if (names.includes('__proto__') && wanted.includes('__proto__'))
+    throw new ClorthoError('CLORTHO_INVALID', 'a column cannot have this name: column=__proto__');
   // Spreadsheets leave columns without a name at the end.
   const twice = wanted.find((name) => name !== '' && names.indexOf(name) < names.lastIndexOf(name));
   if (twice === undefined) return names;

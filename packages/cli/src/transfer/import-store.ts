@@ -6,6 +6,7 @@
  */
 import { ClorthoError, throwIfAborted } from '@clortho/base';
 import type { FamilyRecord, Operation, Store, StoreStats, TierStats, TimeMode } from '@clortho/engine';
+import { afterRows } from '../store/after-rows.ts';
 import { optionsOf } from './export-header.ts';
 import { type CheckedExport, rowsOfExport } from './read-export.ts';
 import type { ExportedRow } from './row-line.ts';
@@ -48,7 +49,7 @@ export function wantedFamilies(
  * Writes the rows of an export, and returns how many.
  *
  * @throws {ClorthoError} as {@link wantedFamilies}; what `createFamily` and `write` throw; `CLORTHO_INVALID` if a log cannot keep
- *   all rows. What was written before stays.
+ *   all rows; `CLORTHO_CORRUPT` if the export has changed since it was checked. What was written before stays, and the message says how much.
  */
 export async function importRows(store: Store, from: CheckedExport, options: ImportOptions): Promise<number> {
   const wanted = wantedFamilies(from, options);
@@ -63,18 +64,23 @@ export async function importRows(store: Store, from: CheckedExport, options: Imp
   const names = new Set(wanted.map(({ name }) => name));
   const batches = new Batches(store, stats.time, options.timestamp ?? from.header.asOf, options);
   const counts = new Map<string, number>();
-  for await (const row of rowsOfExport(from.path)) {
-    throwIfAborted(options.signal);
-    if (!names.has(row.family)) continue;
-    const family = nameOf(row.family);
-    counts.set(family, (counts.get(family) ?? 0) + 1);
-    await batches.add({ ...row, family });
+  try {
+    for await (const row of rowsOfExport(from)) {
+      throwIfAborted(options.signal);
+      if (!names.has(row.family)) continue;
+      const family = nameOf(row.family);
+      counts.set(family, (counts.get(family) ?? 0) + 1);
+      await batches.add({ ...row, family });
+    }
+    await batches.finish();
+    const after = await store.stats();
+    // What was there before goes first: whether that made room cannot be told.
+    for (const [family, count] of counts)
+      if (rowsIn(stats, family) === 0) checkRetained(after, family, count);
+  } catch (error) {
+    throw afterRows(error, 'imported', batches.rows);
   }
-  const rows = await batches.finish();
-  const after = await store.stats();
-  // What was there before goes first: whether that made room cannot be told.
-  for (const [family, count] of counts) if (rowsIn(stats, family) === 0) checkRetained(after, family, count);
-  return rows;
+  return batches.rows;
 }
 
 /** A log that is limited in size expires what came first, which here is not the oldest rows but the lowest keys. */
@@ -108,12 +114,13 @@ function noSuchFamily({ path, header }: CheckedExport, family: string | undefine
 
 /** Rows on their way into commits. */
 class Batches {
+  /** How many were committed. */
+  rows = 0;
   readonly #store: Store;
   readonly #options: ImportOptions;
   #next: number | undefined;
   #batch: Operation[] = [];
   #bytes = 0;
-  #rows = 0;
 
   constructor(store: Store, time: TimeMode, first: number, options: ImportOptions) {
     this.#store = store;
@@ -127,9 +134,8 @@ class Batches {
     if (this.#batch.length >= this.#options.batchRows || this.#bytes >= BATCH_BYTES) await this.#commit();
   }
 
-  async finish(): Promise<number> {
+  async finish(): Promise<void> {
     if (this.#batch.length > 0) await this.#commit();
-    return this.#rows;
   }
 
   async #commit(): Promise<void> {
@@ -138,9 +144,9 @@ class Batches {
       signal: this.#options.signal,
     });
     if (this.#next !== undefined) this.#next = timestamp + 1;
-    this.#rows += this.#batch.length;
+    this.rows += this.#batch.length;
     this.#batch = [];
     this.#bytes = 0;
-    this.#options.onProgress(this.#rows);
+    this.#options.onProgress(this.rows);
   }
 }

@@ -3,11 +3,13 @@
  *
  * Invariants:
  * - Every byte of what is listed has been read and checked before the first row is given out.
+ * - The second reading gives out nothing but what the first has checked: lines wait for the next mark, and the salt in the footer of a file
+ *   is in all its checksums.
  */
-import { open, stat } from 'node:fs/promises';
+import { type FileHandle, open, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { ClorthoError, throwIfAborted } from '@clortho/base';
-import { Sst } from '@clortho/sst';
+import { ClorthoError, equalBytes, throwIfAborted } from '@clortho/base';
+import { FOOTER_BYTES, fileSource, Sst } from '@clortho/sst';
 import { type ExportHeader, parseHeader } from './export-header.ts';
 import { LIST_FILE } from './export-store.ts';
 import { type ExportedRow, parseRow } from './row-line.ts';
@@ -18,7 +20,13 @@ export interface CheckedExport {
   readonly path: string;
   readonly header: ExportHeader;
   readonly rows: number;
+  /** By line, for one in every MiB and the last: the checksum up to its end. */
+  readonly marks: ReadonlyMap<number, number>;
+  /** By line that names a file: its footer. */
+  readonly footers: ReadonlyMap<number, Uint8Array>;
 }
+
+const MARK_BYTES = 1024 * 1024;
 
 /**
  * Reads an export from its first to its last byte.
@@ -31,8 +39,13 @@ export async function checkExport(given: string, signal?: AbortSignal): Promise<
   const path = await pathOf(given);
   let header: ExportHeader | undefined;
   let rows = 0;
+  let last: SealedLine | undefined;
+  const marks = new Map<number, number>();
+  const footers = new Map<number, Uint8Array>();
   for await (const line of readSealedLines(path)) {
     throwIfAborted(signal);
+    if (line.end >= (marks.size + 1) * MARK_BYTES) marks.set(line.line, line.crc);
+    last = line;
     if (header === undefined) {
       header = parseHeader(path, line);
       continue;
@@ -42,23 +55,32 @@ export async function checkExport(given: string, signal?: AbortSignal): Promise<
     const family = file?.family ?? parseRow(path, line).family;
     if (!known.includes(family))
       throw damaged(path, line.line, `the header has no such family: family=${family}`);
-    if (file !== undefined) {
-      await withSst(path, file, (sst) => sst.verify(signal));
-    }
+    if (file !== undefined) footers.set(line.line, await checkFile(path, file, signal));
     rows += file?.rows ?? 1;
   }
-  return { path, header: header ?? parseHeader(path, undefined), rows };
+  if (last !== undefined) marks.set(last.line, last.crc);
+  return { path, header: header ?? parseHeader(path, undefined), rows, marks, footers };
 }
 
-/** Yields the rows of an export that was checked. */
-export async function* rowsOfExport(path: string): AsyncGenerator<ExportedRow> {
-  let isHeader = true;
+/** Yields the rows of an export that was checked. @throws {ClorthoError} `CLORTHO_CORRUPT` where it is not what it was then. */
+export async function* rowsOfExport({ path, marks, footers }: CheckedExport): AsyncGenerator<ExportedRow> {
+  const changed = (line: number): ClorthoError => damaged(path, line, 'it has changed since it was checked');
+  let held: SealedLine[] = [];
+  let passed = 0;
   for await (const line of readSealedLines(path)) {
-    const file = isHeader ? undefined : fileOf(path, line);
-    if (file !== undefined) yield* rowsOfFile(path, file);
-    else if (!isHeader) yield parseRow(path, line);
-    isHeader = false;
+    if (passed === marks.size) throw changed(line.line);
+    if (line.line > 1) held.push(line);
+    if (!marks.has(line.line)) continue;
+    if (marks.get(line.line) !== line.crc) throw changed(line.line);
+    for (const one of held) {
+      const file = fileOf(path, one);
+      if (file === undefined) yield parseRow(path, one);
+      else yield* rowsOfFile(path, file, footers.get(one.line) as Uint8Array);
+    }
+    held = [];
+    passed += 1;
   }
+  if (passed < marks.size) throw changed(held.at(-1)?.line ?? 1);
 }
 
 /** A line that names a file. */
@@ -79,10 +101,11 @@ function fileOf(path: string, { line, value }: SealedLine): FileLine | undefined
   return found;
 }
 
-async function* rowsOfFile(path: string, line: FileLine): AsyncGenerator<ExportedRow> {
+async function* rowsOfFile(path: string, line: FileLine, footer: Uint8Array): AsyncGenerator<ExportedRow> {
   const handle = await openListed(path, line);
   try {
     const sst = await Sst.openFile(handle, { name: line.file });
+    if (!equalBytes(await footerOf(handle, sst), footer)) throw anotherFile(line);
     for await (const { key, value, timestamp } of sst.scan())
       yield { family: line.family, key, value, timestamp };
   } finally {
@@ -90,8 +113,8 @@ async function* rowsOfFile(path: string, line: FileLine): AsyncGenerator<Exporte
   }
 }
 
-/** Opens the file of a line and checks that it is the one that was listed. */
-async function withSst(path: string, line: FileLine, use: (sst: Sst) => Promise<void>): Promise<void> {
+/** Checks that the file of a line is the one that was listed, and sound. Returns its footer. */
+async function checkFile(path: string, line: FileLine, signal: AbortSignal | undefined): Promise<Uint8Array> {
   const handle = await openListed(path, line);
   try {
     const sst = await Sst.openFile(handle, { name: line.file });
@@ -101,18 +124,24 @@ async function withSst(path: string, line: FileLine, use: (sst: Sst) => Promise<
       rows === line.rows &&
       Buffer.from(minKey).toString('hex') === line.firstKeyHex &&
       Buffer.from(maxKey).toString('hex') === line.lastKeyHex;
-    if (!isListed)
-      throw new ClorthoError(
-        'CLORTHO_CORRUPT',
-        `the export is damaged, the file is another one: file=${line.file}`,
-      );
-    await use(sst);
+    if (!isListed) throw anotherFile(line);
+    const footer = await footerOf(handle, sst);
+    await sst.verify(signal);
+    return footer;
   } finally {
     await handle.close();
   }
 }
 
-async function openListed(path: string, { file }: FileLine): ReturnType<typeof open> {
+function footerOf(handle: FileHandle, { summary }: Sst): Promise<Uint8Array> {
+  return fileSource(handle).read(summary.bytes - FOOTER_BYTES, FOOTER_BYTES);
+}
+
+function anotherFile({ file }: FileLine): ClorthoError {
+  return new ClorthoError('CLORTHO_CORRUPT', `the export is damaged, the file is another one: file=${file}`);
+}
+
+async function openListed(path: string, { file }: FileLine): Promise<FileHandle> {
   return open(join(dirname(path), file), 'r').catch((cause: unknown) => {
     throw new ClorthoError('CLORTHO_CORRUPT', `the export is damaged, a file is missing: file=${file}`, {
       cause,
@@ -126,5 +155,10 @@ async function pathOf(given: string): Promise<string> {
   const path = found?.isDirectory() === true ? join(given, LIST_FILE) : given;
   const listed = await stat(path).catch(() => undefined);
   if (listed?.isFile() === true) return path;
+  if (given === '-' || listed?.isFIFO() === true)
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `an export is read twice, save the pipe to a file first: path=${given}`,
+    );
   throw new ClorthoError('CLORTHO_NOT_FOUND', `there is no export: path=${given}`);
 }

@@ -17,7 +17,7 @@ export function rowLine({ family, key, value, timestamp }: ExportedRow): unknown
 
 /** Returns the row of a line. @throws {ClorthoError} `CLORTHO_CORRUPT` naming the line. */
 export function parseRow(path: string, { line, value }: SealedLine): ExportedRow {
-  const fields = value as Readonly<Record<string, unknown>>;
+  const fields = (value ?? {}) as Readonly<Record<string, unknown>>;
   const { family, timestamp } = fields;
   const [key, bytes] = [bytesOf(fields, 'key'), bytesOf(fields, 'value')];
   const isWhole = typeof family === 'string' && Number.isSafeInteger(timestamp);

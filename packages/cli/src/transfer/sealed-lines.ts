@@ -13,6 +13,9 @@ import { ClorthoError, checksum, encodeUtf8 } from '@clortho/base';
 export interface SealedLine {
   readonly line: number;
   readonly value: unknown;
+  /** Of the file up to the end of the line: how many bytes, and their checksum. */
+  readonly end: number;
+  readonly crc: number;
 }
 
 /** Turns values into lines, and seals them. */
@@ -42,6 +45,7 @@ export class LineSealer {
 export async function* readSealedLines(path: string): AsyncGenerator<SealedLine> {
   const input = createReadStream(path);
   let crc = 0;
+  let end = 0;
   let line = 0;
   let isSealed = false;
   try {
@@ -57,7 +61,8 @@ export async function* readSealedLines(path: string): AsyncGenerator<SealedLine>
         continue;
       }
       crc = checksum(bytes, crc);
-      yield { line, value };
+      end += bytes.length;
+      yield { line, value, end, crc };
     }
   } finally {
     input.destroy();

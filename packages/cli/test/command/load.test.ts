@@ -59,6 +59,39 @@ test('NDJSON stays as it was written, and keys that cannot be read exactly are r
   }
 });
 
+test.each([
+  '0.12345678901234567891',
+  '[{"a":12345678901.123456789}]',
+  '1.00000000000000000001',
+  '1e-400',
+  '1e400',
+])('a value of %s would be rounded, and is refused', async (value) => {
+  const [refused, none] = await loadText(
+    'rows.ndjson',
+    `{"k":"\\"","v":${value}}`,
+    '--key',
+    'k',
+    '--value',
+    'v',
+  );
+  expect([refused.code, none]).toEqual([2, '']);
+  expect(refused.error).toContain('write it as a string: column=v line=1');
+});
+
+test('numbers that keep their digits are taken, whatever other columns and strings hold', async () => {
+  const line =
+    '{"k":"a","v":[0.30000000000000004,1.50e-7,-0.100,0.0],"s":"\\" 0.10000000000000000001","n":2.00000000000000000001}';
+  const [, rows] = await loadText('rows.ndjson', line, '--key', 'k', '--value', 'v');
+  expect(rows).toBe('a\t[0.30000000000000004,1.5e-7,-0.1,0]\n');
+});
+
+test('a column that would be left out is refused, if it is wanted', async () => {
+  const text = 'k,__proto__,v\na,1,2\n';
+  const [refused] = await loadText('rows.csv', text, '--key', 'k');
+  expect(refused).toMatchObject({ code: 2, error: expect.stringContaining('column=__proto__') });
+  expect((await loadText('rows.csv', text, '--key', 'k', '--value', 'v'))[1]).toBe('a\t2\n');
+});
+
 test('standard input needs a format', () =>
   withDirectory(async (directory) => {
     const url = `file:${directory}`;
