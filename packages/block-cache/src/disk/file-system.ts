@@ -38,10 +38,13 @@ const write = promisify(fs.write);
 const stat = promisify(fs.fstat);
 const close = promisify(fs.close);
 
+/** Or a pipe in the place of the file would keep a thread waiting, and the process from ending. */
+const READ_ONLY = fs.constants.O_RDONLY | (fs.constants.O_NONBLOCK ?? 0);
+
 /** The file system of the machine. All caches of the process share its threads, and so the bound. */
 export const systemFiles: CacheFileSystem = boundedFiles({
   async open(path, flags) {
-    const descriptor = await open(path, flags);
+    const descriptor = await open(path, flags === 'r' ? READ_ONLY : flags);
     return {
       read: (target, position) =>
         new Promise((resolve, reject) => {

@@ -69,7 +69,10 @@ export async function openCacheFile(options: OpenCacheFileOptions): Promise<Shar
     await removeIfThere(files, path);
     options.onSetAside();
   }
-  throw new ClorthoError('CLORTHO_CONFLICT', `others keep replacing the cache file: path=${path}`);
+  throw new ClorthoError(
+    'CLORTHO_CONFLICT',
+    `the cache file is a link to nothing, or others keep replacing it: path=${path}`,
+  );
 }
 
 /** Removes the cache file of a directory and what was to become one; nothing there is no error. */

@@ -75,6 +75,8 @@ export class StoredFiles {
   readonly #toldShort = new Set<string>();
   /** Files that are being removed from disk: who wants them meanwhile goes round it. */
   readonly #leaving = new Set<string>();
+  /** Of those that may be damaged there: the next process is not to find them. */
+  readonly #removals = new Set<Promise<void>>();
   readonly #close = new AbortController();
   readonly #spare = new SpareMemory();
   #reads = 0;
@@ -190,19 +192,14 @@ export class StoredFiles {
     for (const file of files) {
       this.#toldGone.delete(file.id);
       this.#toldShort.delete(file.id);
-      this.distrust(file);
+      void this.#remove(file);
     }
   }
 
   /** Removes what is on disk of a file whose bytes were found damaged: they were so when they came. */
   distrust(file: StoredFile): void {
-    const disk = this.#diskFor(file);
-    if (disk === undefined || file.content !== undefined) return;
-    this.#leaving.add(file.id);
-    disk
-      .delete(this.#cached(file))
-      .finally(() => this.#leaving.delete(file.id))
-      .catch(ignoreClosed);
+    const removal = this.#remove(file).finally(() => this.#removals.delete(removal));
+    this.#removals.add(removal);
   }
 
   /** Tells of an object that the store needs: once that it is gone, and once that it is too short. */
@@ -218,13 +215,24 @@ export class StoredFiles {
     this.#close.abort();
     const { disk } = this.#context;
     if (disk === undefined) return;
-    await finishesWithin(clock, Math.min(msMax, SETTLE_MS_MAX), disk.settled());
+    const settled = Promise.all([disk.settled(), ...this.#removals]);
+    await finishesWithin(clock, Math.min(msMax, SETTLE_MS_MAX), settled);
     // It gives up calls that hang by itself, but that keeps no process alive.
     await finishesWithin(clock, SETTLE_MS_MAX, disk.close());
   }
 
   #diskFor({ id }: StoredFile): DiskCache | undefined {
     return this.#leaving.has(id) ? undefined : this.#context.disk;
+  }
+
+  async #remove(file: StoredFile): Promise<void> {
+    const disk = this.#diskFor(file);
+    if (disk === undefined || file.content !== undefined) return;
+    this.#leaving.add(file.id);
+    await disk
+      .delete(this.#cached(file))
+      .finally(() => this.#leaving.delete(file.id))
+      .catch(ignoreClosed);
   }
 
   async #readThrough(
