@@ -5,7 +5,7 @@ const KNOWN_ROWS = 'engine/dist/read/known-rows.js';
 const RUNS_MAX = 400;
 
 /** Seeds in which mutants show: between them, all of them. */
-export const KEPT_SEEDS: readonly number[] = [1, 2, 5, 17, 25, 34, 68, 78, 84, 191];
+export const KEPT_SEEDS: readonly number[] = [1, 2, 5, 17, 25, 34, 68, 84, 162];
 
 const mutant = (name: string, file: string, find: string, replace: string): Mutant => ({
   name,
