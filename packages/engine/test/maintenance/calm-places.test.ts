@@ -151,7 +151,7 @@ describe('a place that was calm', () => {
           if (!isDue) calm.note(state, own, times, isCalmForGood ? Number.POSITIVE_INFINITY : restMicros + 1);
         }
       }),
-      { numRuns: 300 },
+      { numRuns: 1000 },
     );
     expect(Math.min(passed, due)).toBeGreaterThan(20);
   });
