@@ -452,7 +452,8 @@ it('a file of which some blocks were read is warmed in one request', async () =>
 it('large files are verified with no more than 16 MiB ahead', async () => {
   const { objects } = newBackends();
   const files = from(0, 9).map((number) => ({ id: `${number}`, bytes: 5 * 1024 * 1024 }));
-  await expect(fetchedAhead(objects, files as never, new AbortController().signal)()).rejects.toThrow();
+  const bytesOf = fetchedAhead(objects, files as never, new AbortController().signal);
+  await expect(bytesOf(files[0] as never)).rejects.toMatchObject({ code: 'CLORTHO_NOT_FOUND' });
   expect(objects.counters.gets).toBe(1 + 3);
 });
 

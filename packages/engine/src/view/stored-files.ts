@@ -192,13 +192,15 @@ export class StoredFiles {
     for (const file of files) {
       this.#toldGone.delete(file.id);
       this.#toldShort.delete(file.id);
-      void this.#remove(file);
+      this.#remove(file).catch(ignoreClosed);
     }
   }
 
   /** Removes what is on disk of a file whose bytes were found damaged: they were so when they came. */
   distrust(file: StoredFile): void {
-    const removal = this.#remove(file).finally(() => this.#removals.delete(removal));
+    const removal = this.#remove(file)
+      .catch(ignoreClosed)
+      .finally(() => this.#removals.delete(removal));
     this.#removals.add(removal);
   }
 
@@ -229,10 +231,7 @@ export class StoredFiles {
     const disk = this.#diskFor(file);
     if (disk === undefined || file.content !== undefined) return;
     this.#leaving.add(file.id);
-    await disk
-      .delete(this.#cached(file))
-      .finally(() => this.#leaving.delete(file.id))
-      .catch(ignoreClosed);
+    await disk.delete(this.#cached(file)).finally(() => this.#leaving.delete(file.id));
   }
 
   async #readThrough(
