@@ -34,6 +34,17 @@ it('merged-commits merges although nothing was due with its first commit', async
   expect(existsSync(join(folder, 'merged'))).toBe(true);
 });
 
+it('bare-runs has all rows after merges of merges', async () => {
+  const opening = await loaded('bare-runs');
+  const driver = await (await importPeer(peerNamed('bare-runs')))(opening);
+  const more = rowsheet(6000, 'bytes', 2);
+  for (let from = 0; from < more.entries; from += 100) await driver.write(more.rows(from, from + 100));
+  for (const { key, value } of more.rows(0, more.entries))
+    expect(Buffer.from((await driver.get(key)) ?? []).equals(value)).toBe(true);
+  await driver.close();
+  expect(readdirSync(join(opening.folder, 'merged')).some((name) => name.includes('-2.'))).toBe(true);
+});
+
 it('indexed-commits answers with what was written last, from its index, across merges of merges', async () => {
   const opening = await loaded('merged-commits');
   const driver = await (await importPeer(peerNamed('indexed-commits')))(opening);

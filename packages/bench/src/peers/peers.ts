@@ -104,6 +104,12 @@ export const PEERS: readonly Peer[] = [
     driver: async () => (await import('./kernels/bare-commits.ts')).openBareCommits,
   },
   {
+    name: 'bare-runs',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/bare-runs.ts')).openBareRuns,
+  },
+  {
     name: 'merged-commits',
     isKernel: true,
     persistent: true,

@@ -1,21 +1,16 @@
 /**
  * The commit protocol with the least that sorted files need beside it: rows are sorted into an SST for each group, and whenever six files
  * of an age are there, a worker thread merges them into one. Reads still look into one piece of memory: there are no caches, no lookups and
- * no manifest. It is no strict bound: with several large batches in flight Clortho exceeds it.
+ * no manifest. It encodes row by row: large batches are bounded by `bare-runs.ts`.
  */
-import { concatBytes, Rounds } from '@clortho/base';
-import {
-  type CompactionFile,
-  type CompactionPool,
-  compactionPool,
-  type MergePlan,
-} from '@clortho/compaction';
+import { Rounds } from '@clortho/base';
+import { type CompactionPool, compactionPool } from '@clortho/compaction';
 import type { ObjectStore } from '@clortho/object-store';
-import { END, NEVER, PUT, Sst, type SstSummary, SstWriter, sortKeys } from '@clortho/sst';
-import { fileFacts } from '../../compaction/input-files.ts';
+import { END, NEVER, PUT, Sst, SstWriter, sortKeys } from '@clortho/sst';
 import { KEY_BYTES, VALUE_BYTES } from '../../workload/rows.ts';
 import type { Driver, Opening, Row } from '../driver.ts';
 import { type Files, openCommits } from './bare-commits.ts';
+import { mergeFiles, type SortedFile, sortedFile } from './sorted-file.ts';
 
 /** So many files of an age are merged into one. */
 const FAN_IN = 6;
@@ -27,11 +22,6 @@ type OnFile = (bytes: Uint8Array, run: number, merged: readonly number[]) => voi
 /** Opens it with what was loaded. */
 export function openMergedCommits(opening: Opening, onFile?: OnFile): Promise<Driver> {
   return openCommits(opening, (objects) => new MergedFiles(objects, onFile));
-}
-
-interface SortedFile {
-  readonly facts: CompactionFile;
-  readonly bytes: Uint8Array;
 }
 
 class MergedFiles implements Files {
@@ -67,9 +57,9 @@ class MergedFiles implements Files {
       writer.append(key, 0, key.length, timestamp, NEVER, PUT, value, 0, value.length);
     }
     const summary = writer.finish();
-    const bytes = concatBytes(writer.take());
-    this.#waiting.set(bytes, { facts: factsOf(summary, 0, timestamp), bytes });
-    return bytes;
+    const file = sortedFile(writer.take(), summary, 0, timestamp);
+    this.#waiting.set(file.bytes, file);
+    return file.bytes;
   }
 
   visit(bytes: Uint8Array, visit: (key: Uint8Array, value: Uint8Array) => void): void {
@@ -83,7 +73,7 @@ class MergedFiles implements Files {
   committed(bytes: Uint8Array): void {
     const file = this.#waiting.get(bytes);
     this.#waiting.delete(bytes);
-    if (file !== undefined) this.#add(file, 0, []);
+    if (file !== undefined) this.#add(file, []);
     this.#merges.wake();
   }
 
@@ -93,8 +83,13 @@ class MergedFiles implements Files {
     await this.#pool.close();
   }
 
-  #add(file: SortedFile, level: number, merged: readonly number[]): void {
-    this.#onFile?.(file.bytes, file.facts.run, merged);
+  #add(file: SortedFile, merged: readonly SortedFile[]): void {
+    const { level, run } = file.facts;
+    this.#onFile?.(
+      file.bytes,
+      run,
+      merged.map(({ facts }) => facts.run),
+    );
     const files = this.#levels[level];
     if (files === undefined) this.#levels[level] = [file];
     else files.push(file);
@@ -105,53 +100,8 @@ class MergedFiles implements Files {
     return this.#levels.findIndex((files) => files.length >= FAN_IN);
   }
 
-  #mergeDue(): Promise<void> {
-    const level = this.#dueLevel();
-    return this.#merge((this.#levels[level] as SortedFile[]).splice(0, FAN_IN), level + 1);
+  async #mergeDue(): Promise<void> {
+    const inputs = (this.#levels[this.#dueLevel()] as SortedFile[]).splice(0, FAN_IN);
+    this.#add(await mergeFiles(this.#pool, this.#objects, inputs), inputs);
   }
-
-  async #merge(inputs: readonly SortedFile[], level: number): Promise<void> {
-    const facts = inputs.map((input) => input.facts);
-    const runs = facts.map(({ run }) => run);
-    const upper = Math.max(...runs);
-    const plan: MergePlan = {
-      kind: 'merge',
-      inputs: facts,
-      output: 'delta',
-      level,
-      run: upper,
-      readable: { horizon: upper, pins: [] },
-      upper,
-      windowMicros: Number.MAX_SAFE_INTEGER,
-      reason: 'so many of an age',
-    };
-    const open = ({ id }: CompactionFile) => {
-      const bytes = inputs.find((input) => input.facts.id === id)?.bytes as Uint8Array;
-      return { read: async (offset: number, length: number) => bytes.subarray(offset, offset + length) };
-    };
-    await this.#pool.run(
-      { plan, targetFileBytes: Number.MAX_SAFE_INTEGER },
-      {
-        open,
-        emit: async ({ chunks, summary }) => {
-          const bytes = concatBytes(chunks);
-          await this.#objects.put(`merged/${String(upper).padStart(9, '0')}-${level}`, bytes);
-          this.#add({ facts: factsOf(summary, level, upper), bytes }, level, runs);
-        },
-      },
-    );
-  }
-}
-
-function factsOf({ minKey, maxKey, ...facts }: SstSummary, level: number, run: number): CompactionFile {
-  return {
-    ...fileFacts(facts),
-    id: `${level}-${run}`,
-    tier: 'delta',
-    level,
-    run,
-    lower: minKey,
-    upper: Uint8Array.of(...maxKey, 0),
-    uniform: false,
-  };
 }

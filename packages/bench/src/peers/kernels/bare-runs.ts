@@ -1,0 +1,174 @@
+/**
+ * The least of a store that writes large batches as Clortho does, and keeps its promise of twelve runs: rows are copied into columns,
+ * sorted, and encoded in WebAssembly; a thread merges the newest runs as late as it can. There is no engine, manifest or base, a merge
+ * takes no swap, and all runs stay in memory.
+ *
+ *     batches ──► columns ──► SST ──► object, unless it fits into a register ──► room for a run? ──► head
+ *
+ * Invariants:
+ * - No more than twelve runs are committed at any moment, but for those that were found when it was opened.
+ * - Rows have the sizes of the benchmark's, and no key comes twice in a group.
+ */
+import { Rounds } from '@clortho/base';
+import { compactionPool } from '@clortho/compaction';
+import { fileObjectStore, type ObjectStore } from '@clortho/object-store';
+import { lmdbRegisterStore, REGISTER_BYTES_MAX } from '@clortho/registers';
+import { BlockEncoder, PUT, Sst, SstWriter, sortKeySlices } from '@clortho/sst';
+import { KEY_BYTES, VALUE_BYTES } from '../../workload/rows.ts';
+import type { Driver, Key, Opening, Row, Value } from '../driver.ts';
+import { groupedPuts } from '../grouped-puts.ts';
+import { mergeFiles, type SortedFile, sortedFile } from './sorted-file.ts';
+
+const HEAD = 'head';
+const HEAD_BYTES = 2048;
+const ROW_BYTES = KEY_BYTES + VALUE_BYTES;
+const BLOCKS = { blockBytes: 32 * 1024, codec: 'lz4' } as const;
+const GROUP_ROWS_MAX = 16_384;
+const RUNS_MAX = 12;
+/** Merges begin at so many runs, take so many at least, and are so many at a time. */
+const RUNS_DUE = 10;
+const FAN_IN_MIN = 4;
+const MERGES_MAX = 2;
+
+/** Opens it with what was loaded. */
+export async function openBareRuns({ folder, durable }: Opening): Promise<Driver> {
+  const objects = fileObjectStore(folder, { create: true });
+  const registers = await lmdbRegisterStore(folder, { create: true });
+  const loaded: Uint8Array[] = [];
+  for await (const { key } of objects.list('rows/')) loaded.push(await objects.get(key));
+  const runs = new Runs(objects);
+  const columns = new Columns();
+  const head = new Uint8Array(HEAD_BYTES);
+  let version = (await registers.read([HEAD]))[0]?.version ?? 0;
+  let waiting: (() => void)[] = [];
+  const rounds = new Rounds(
+    () => waiting.length > 0,
+    async () => {
+      const group = waiting;
+      waiting = [];
+      const file = columns.take(version + 1);
+      const isInHead = durable && file.bytes.length <= REGISTER_BYTES_MAX;
+      if (!isInHead) await objects.put(`rows/${String(version).padStart(9, '0')}`, file.bytes);
+      await runs.room();
+      await registers.compareAndSwap([{ key: HEAD, expect: version, value: isInHead ? file.bytes : head }]);
+      version += 1;
+      runs.add(file);
+      for (const resolve of group) resolve();
+    },
+  );
+  const write = (rows: readonly Row[]): Promise<void> => {
+    columns.add(rows);
+    // Behind all who were told of the last commit.
+    if (waiting.length === 0) setImmediate(() => rounds.wake());
+    return new Promise((resolve) => waiting.push(resolve));
+  };
+  const opened = new WeakMap<Uint8Array, Sst>();
+  const get = async (key: Key): Promise<Value> => {
+    for (const bytes of [...loaded, ...runs.files.map((file) => file.bytes)].reverse()) {
+      const sst = opened.get(bytes) ?? Sst.openBytes(bytes, { timestamp: 1 });
+      opened.set(bytes, sst);
+      const row = await sst.get(key as Uint8Array);
+      if (row !== undefined) return row.value;
+    }
+    return undefined;
+  };
+  const onlyPoints = (): Promise<never> => Promise.reject(new Error('only points are read'));
+  return {
+    keys: 'bytes',
+    write,
+    put: groupedPuts(write),
+    get,
+    getMany: (keys) => Promise.all(keys.map(get)),
+    scan: onlyPoints,
+    scanFrom: onlyPoints,
+    async close() {
+      await runs.close();
+      await objects.close();
+      await registers.close();
+    },
+  };
+}
+
+/** The rows of the next commit, back to back. */
+class Columns {
+  readonly #bytes = new Uint8Array(GROUP_ROWS_MAX * ROW_BYTES);
+  readonly #keyStarts = Uint32Array.from({ length: GROUP_ROWS_MAX }, (_, row) => row * ROW_BYTES);
+  readonly #keyEnds = this.#keyStarts.map((start) => start + KEY_BYTES);
+  readonly #valueEnds = this.#keyStarts.map((start) => start + ROW_BYTES);
+  readonly #kinds = new Uint8Array(GROUP_ROWS_MAX).fill(PUT);
+  #count = 0;
+
+  add(rows: readonly Row[]): void {
+    for (const { key, value } of rows) {
+      this.#bytes.set(key as Uint8Array, this.#count * ROW_BYTES);
+      this.#bytes.set(value, this.#count * ROW_BYTES + KEY_BYTES);
+      this.#count += 1;
+    }
+  }
+
+  /** Returns their file, and begins anew. */
+  take(run: number): SortedFile {
+    const count = this.#count;
+    this.#count = 0;
+    const bytes = this.#bytes.subarray(0, count * ROW_BYTES);
+    const keyStarts = this.#keyStarts.subarray(0, count);
+    const keyEnds = this.#keyEnds.subarray(0, count);
+    const valueEnds = this.#valueEnds.subarray(0, count);
+    const order = sortKeySlices(bytes, keyStarts, keyEnds);
+    const encoder = BlockEncoder.begin({ bytes, keyStarts, keyEnds, valueEnds }, BLOCKS) as BlockEncoder;
+    const writer = new SstWriter({ ...BLOCKS, timestamps: 'absent', expectedBytes: bytes.length });
+    for (const block of encoder.blocks(order, this.#kinds.subarray(0, count))) writer.appendBlock(block);
+    encoder.release();
+    const summary = writer.finish();
+    const file = sortedFile(writer.take(), summary, 0, run);
+    return { ...file, facts: { ...file.facts, uniform: true, minTimestamp: run, maxTimestamp: run } };
+  }
+}
+
+/** What was committed, and its merges. */
+class Runs {
+  /** The oldest first. */
+  readonly files: SortedFile[] = [];
+  readonly #objects: ObjectStore;
+  readonly #pool = compactionPool({ mergesPerThread: MERGES_MAX });
+  readonly #merges = new Map<readonly SortedFile[], Promise<void>>();
+  #isClosed = false;
+
+  constructor(objects: ObjectStore) {
+    this.#objects = objects;
+  }
+
+  /** Waits until one more may be added. */
+  async room(): Promise<void> {
+    while (this.files.length >= RUNS_MAX) await Promise.race(this.#merges.values());
+  }
+
+  add(file: SortedFile): void {
+    this.files.push(file);
+    this.#mergeDue();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(this.#merges.values());
+    await this.#pool.close();
+  }
+
+  /** Takes the newest runs of the lowest level, and those of the next as long as they are too few. */
+  #mergeDue(): void {
+    const { files } = this;
+    const busy = [...this.#merges.keys()].flat();
+    const left = files.length - busy.length + this.#merges.size;
+    if (this.#isClosed || left < RUNS_DUE || this.#merges.size >= MERGES_MAX) return;
+    const free = files.slice(files.findLastIndex((file) => busy.includes(file)) + 1);
+    const level = free.at(-FAN_IN_MIN)?.facts.level;
+    if (level === undefined) return;
+    const inputs = free.slice(free.findLastIndex(({ facts }) => facts.level > level) + 1);
+    const merge = mergeFiles(this.#pool, this.#objects, inputs).then((output) => {
+      files.splice(files.indexOf(inputs[0] as SortedFile), inputs.length, output);
+      this.#merges.delete(inputs);
+      this.#mergeDue();
+    });
+    this.#merges.set(inputs, merge);
+  }
+}
