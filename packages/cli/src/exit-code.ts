@@ -19,13 +19,13 @@ export const EXIT = { done: 0, failed: 1, usage: 2, absent: 3 } as const;
 /** One of the {@link EXIT} codes, or what another program ended with that was run: 0 to 255. */
 export type ExitCode = number;
 
-/** Ends a command with the exit code of the program that it ran, or of a signal, and says nothing: all is known. */
+/** Ends a command with the exit code of the program that it ran, or of a signal, and says nothing but its cause, if it has one. */
 export class ProgramEnded extends Error {
   readonly code: ExitCode;
 
   /** Creates the end of a program. */
-  constructor(code: ExitCode) {
-    super(`the program ended: code=${code}`);
+  constructor(code: ExitCode, cause?: Error) {
+    super(`the program ended: code=${code}`, { cause });
     this.name = 'ProgramEnded';
     this.code = code;
   }

@@ -16,8 +16,9 @@ export async function run(parameters: readonly string[], context: CommandContext
   } catch (error) {
     const code = exitCodeOf(error);
     const isDebug = program.opts<{ readonly debug?: boolean }>().debug === true;
-    const isSaid = code === EXIT.done || error instanceof ProgramEnded;
-    if (!isSaid) context.terminal.error(describeFailure(error, isDebug));
+    const hasEnded = error instanceof ProgramEnded;
+    const isSaid = code === EXIT.done || (hasEnded && error.cause === undefined);
+    if (!isSaid) context.terminal.error(describeFailure(hasEnded ? error.cause : error, isDebug));
     return code;
   }
 }

@@ -7,6 +7,7 @@
  */
 import { isClorthoError, shared } from '@clortho/base';
 import { ProgramEnded, signalCode } from '../exit-code.ts';
+import { RowsStay } from '../store/after-rows.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 /** Ctrl-C reaches all processes of a terminal, and `npx` sends it on to its child: twice at once is once. */
@@ -47,8 +48,8 @@ export async function interruptible(work: (signal: AbortSignal) => Promise<void>
   try {
     await work(shared(signal));
   } catch (error) {
-    if (received !== undefined && isAbort(error)) throw new ProgramEnded(signalCode(received));
-    throw error;
+    if (received === undefined || !isAbort(error)) throw error;
+    throw new ProgramEnded(signalCode(received), error instanceof RowsStay ? error : undefined);
   } finally {
     ignore();
   }

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { open } from '@clortho/engine';
 import { expect, test, vi } from 'vitest';
@@ -70,16 +71,18 @@ test('an export that is aborted between its files removes them', () =>
     await store.close();
   }));
 
-test('a load that waits for its input ends by a signal, with what it has committed', () =>
+test('a load that waits for its input ends by a signal, and says what it has committed', () =>
   withDirectory(async (directory) => {
     const url = `file:${directory}`;
     await call(['create', '--url', url]);
     const parameters = ['load', '-', '--key', 'id', '--format', 'ndjson', '--batch', '1', '--url', url];
-    const child = spawn(process.execPath, [BIN, ...parameters], { stdio: ['pipe', 'ignore', 'inherit'] });
-    child.stdin?.write('{"id":"a"}\n');
-    await expect.poll(async () => (await call(['get', 'a', '--url', url])).code, { timeout: 60_000 }).toBe(0);
+    const child = spawn(process.execPath, [BIN, ...parameters], { stdio: ['pipe', 'ignore', 'pipe'] });
+    const said = text(child.stderr);
+    child.stdin.write('{"id":"a"}\n{"id":"b"}\n');
+    await expect.poll(async () => (await call(['get', 'b', '--url', url])).code, { timeout: 60_000 }).toBe(0);
     child.kill('SIGINT');
     expect(await endOf(child)).toBe(130);
+    expect(await said).toBe('clortho: the call was aborted loaded=2 (CLORTHO_ABORTED)\n');
   }));
 
 test('an export that nobody reads ends by a signal', () =>
@@ -107,8 +110,8 @@ test('a second signal ends the process at once, but not one that is an echo of t
     });`;
   const child = spawn(process.execPath, ['--input-type=module', '--eval', script]);
   for (const heard of ['ready\n', 'aborted\n']) {
-    const [text] = await once(child.stdout, 'data');
-    expect(String(text)).toBe(heard);
+    const [chunk] = await once(child.stdout, 'data');
+    expect(String(chunk)).toBe(heard);
     child.kill('SIGINT');
   }
   await sleep(600);
