@@ -1,4 +1,5 @@
 /** Reads of keys with many operands: they go on from what an earlier read has folded, and come to what folding all would. */
+import { setTimeout } from 'node:timers/promises';
 import { concatBytes } from '@clortho/base';
 import type { MergeOperator } from '@clortho/compaction';
 import fc from 'fast-check';
@@ -38,6 +39,31 @@ async function add(store: Store, value: string, timestamp: number, family = 'def
 }
 
 describe('a key with many operands', () => {
+  it('is folded as a whole by a scan although its operator scans another store', async () => {
+    const other = await open('memory:', { ...quiet, families: { default: { merge: 'append' } } });
+    const inner: Promise<unknown>[] = [];
+    let isScanning = false;
+    const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
+      if (isScanning) inner.push(other.scan().next());
+      return concatBytes([older, newer]);
+    };
+    const store = await open('memory:', {
+      ...quiet,
+      families: { default: { merge: { name: 'scanning', version: 1, merge } } },
+    });
+    for (const one of [store, other]) {
+      for (let time = 1; time <= 15; time += 1) {
+        await add(one, time <= 10 ? 'a' : 'b', time);
+        if (time === 10) await one.get('k');
+      }
+    }
+    await setTimeout(5); // Scans begin at once in a turn in which nobody has read.
+    isScanning = true;
+    expect(await rowsOf(store.scan())).toEqual(['k=aaaaaaaaaabbbbb']);
+    await Promise.all(inner);
+    await Promise.all([store.close(), other.close()]);
+  });
+
   it.each([{}, { ttlMs: 1000 }])('costs a read those that came since the last one: %o', async (family) => {
     const { writer, reader, calls, close } = await handles(family);
     for (let time = 1; time <= 100; time += 1) {

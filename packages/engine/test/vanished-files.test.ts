@@ -455,3 +455,52 @@ it('a read that the object store refuses does not tell of a lost object', async 
   await expect(store.get('k')).rejects.toThrow(/another region/);
   expect(events).toEqual([]);
 });
+
+describe('the check of what a transaction has read', () => {
+  it('ends in another attempt where its time is truncated in the middle of a range', async () => {
+    const { clock, backends, writer } = await newWriter();
+    let getsLeft = Number.POSITIVE_INFINITY;
+    const objects = hookedObjects(backends.objects, async (call) => {
+      if (call !== 'get' || --getsLeft !== 0) return;
+      const puts = Array.from(
+        { length: KEYS },
+        (_, at) => ({ type: 'put', key: keyOf(at), value: 'new' }) as const,
+      );
+      await writer.truncateHistory((await writer.write(puts)).timestamp);
+      await writer.compact();
+      await collect(writer, clock);
+    });
+    const store = await open('memory:', { ...options, ...backends, objects });
+    let attempts = 0;
+    await store.transact(async (transaction) => {
+      attempts += 1;
+      transaction.put('last', (await rowsOf(transaction.scan({ prefix: 'key' }))).at(-1) ?? '');
+      if (attempts > 1) return;
+      // Changes no row, but the range has to be read again.
+      await writer.del(`${keyOf(0)}x`);
+      await store.get('none', { atLeast: 'latest' });
+      getsLeft = 7;
+    });
+    expect([attempts, text(await store.get('last'))]).toEqual([2, `${keyOf(KEYS - 1)}=new`]);
+    await Promise.all([writer.close(), store.close()]);
+  });
+
+  it('tells of a file that is lost, and does not advise to try again', async () => {
+    const backends = newBackends();
+    const events: string[] = [];
+    const other = await open('memory:', { ...options, ...backends });
+    const store = await open('memory:', {
+      ...options,
+      ...backends,
+      onEvent: ({ type }) => events.push(type),
+    });
+    const transacted = store.transact(async (transaction) => {
+      transaction.put('copy', (await transaction.get('k')) ?? '');
+      await other.put('k', 'v');
+      await backends.objects.delete(await objectKeys(backends.objects));
+    });
+    await expect(transacted).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
+    expect(events).toEqual(['objectLost']);
+    await Promise.all([other.close(), store.close()]);
+  });
+});

@@ -15,14 +15,15 @@ const VERSIONS_MIN = 32;
 /** To fold an operand takes as long as to pass so many bytes, about. */
 const OPERAND_BYTES = 64;
 
-/** Scans use them in turns, for nothing is awaited meanwhile. */
-const lookup = new Lookup();
+/** Scans use them in turns, for nothing is awaited meanwhile. But an operator may begin another scan. */
+const spare: Lookup[] = [];
 const hash: Hash64 = { low: 0, high: 0 };
 
 /** Returns the row of a group's key, if it has one, was folded before, and memory can answer. */
 export function lookUpFolded(target: LookupTarget, group: VersionGroup): Resolved | undefined {
   const key = hashed(group);
   if (!target.folds.has(target.family, key, hash, target.time.asOf)) return undefined;
+  const lookup = spare.pop() ?? new Lookup();
   try {
     lookup.start(target, key, hash);
     const resolved = lookup.step() === BLOCKED ? BLOCKED : lookup.resolve();
@@ -30,6 +31,7 @@ export function lookUpFolded(target: LookupTarget, group: VersionGroup): Resolve
     return resolved === BLOCKED ? undefined : resolved;
   } finally {
     lookup.end();
+    spare.push(lookup);
   }
 }
 

@@ -125,10 +125,16 @@ async function runOnce<T>(
     reads: (newest) => reads.shardsIn(newest),
     condition: async (newest, timestamp) => {
       // A file that vanishes while reads are checked belongs to a view whose swap would be lost: any newer view will do.
-      const checker = readerOf(context, timestamp, () => keeper.refresh());
+      const checker = readerOf(context, timestamp, context.reader.source.replace);
       try {
         await reads.validate(checker, newest, new Pace(context.clock, 1), options.signal);
-      } catch (error) {
+      } catch (cause) {
+        // The caller has named no time: a range lost its files to later commits, and cannot be read to its end as it was.
+        const error = isClorthoError(cause, 'CLORTHO_HISTORY_TRUNCATED')
+          ? new ClorthoError('CLORTHO_CONFLICT', 'a range that the transaction has read was replaced', {
+              cause,
+            })
+          : cause;
         if (isClorthoError(error, 'CLORTHO_CONFLICT')) conflicts.push(error);
         throw error;
       }
