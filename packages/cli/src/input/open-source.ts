@@ -5,7 +5,7 @@
  * - A file that ends before the size that it had fails its stream: its last record may be cut.
  * - A stream that is destroyed holds up nothing, however long the writer of a pipe keeps silent.
  */
-import { createReadStream, fstat, open } from 'node:fs';
+import { close, createReadStream, fstat, open } from 'node:fs';
 import { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
@@ -24,6 +24,10 @@ export async function openSource(file: string): Promise<Source> {
   try {
     const fd = await promisify(open)(file, 'r');
     const found = await promisify(fstat)(fd);
+    if (found.isDirectory()) {
+      await promisify(close)(fd);
+      throw Object.assign(new Error('a directory'), { code: 'EISDIR' });
+    }
     // A stream of a file would wait for it on a thread, which nothing can interrupt.
     if (found.isFIFO()) return endless(new Socket({ fd, readable: true, writable: false }));
     const stream = createReadStream(file, { fd });

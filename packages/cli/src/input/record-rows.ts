@@ -1,5 +1,6 @@
 /** From records to rows: which column is the key, and what becomes the value. */
 import { ClorthoError } from '@clortho/base';
+import { memberText } from './member-text.ts';
 import type { SourceRecord } from './read-records.ts';
 
 /** A key and a value. */
@@ -29,6 +30,7 @@ export function rowOf(record: SourceRecord, keyColumn: string, valueColumn: stri
   };
 }
 
+/** Returns a column as text: as JSON if it is none, and as it was written if a double cannot hold one of its numbers. */
 function textOf({ line, fields, json = '' }: SourceRecord, column: string): string {
   const value = Object.hasOwn(fields, column) ? fields[column] : undefined;
   if (value === undefined) {
@@ -39,26 +41,21 @@ function textOf({ line, fields, json = '' }: SourceRecord, column: string): stri
     );
   }
   if (typeof value === 'string') return value;
-  if (isExact(value, roundedIn(json))) return JSON.stringify(value);
-  const problem = 'the column has a number with more digits than can be read, write it as a string';
-  throw new ClorthoError('CLORTHO_INVALID', `${problem}: column=${column} line=${line}`);
+  const written = MAY_BE_ROUNDED.test(json) ? memberText(json, column) : '';
+  return numbersIn(written).every(isExact) ? JSON.stringify(value) : written;
 }
 
-/** Tells whether all numbers of a value are those that were written. */
-function isExact(value: unknown, rounded: readonly number[]): boolean {
-  if (typeof value === 'number')
-    return !rounded.includes(value) && (Number.isSafeInteger(value) || !Number.isInteger(value));
-  if (typeof value !== 'object' || value === null) return true;
-  return Object.values(value).every((inner) => isExact(inner, rounded));
-}
-
-/** Returns what those numbers of a text of JSON are read as that have other digits then. */
-function roundedIn(json: string): number[] {
-  if (!MAY_BE_ROUNDED.test(json)) return [];
+function numbersIn(json: string): readonly string[] {
   // Without escapes a string is what lies between two quotes.
   const outside = json.replace(/\\./g, '').replace(/"[^"]*"/g, '');
-  const numbers = outside.match(/-?\d[\d.eE+-]*/g) ?? [];
-  return numbers.filter((text) => digitsOf(text) !== digitsOf(String(Number(text)))).map(Number);
+  return outside.match(/-?\d[\d.eE+-]*/g) ?? [];
+}
+
+/** Tells whether a number has the same digits once it was read, and no other integer has them. */
+function isExact(written: string): boolean {
+  const number = Number(written);
+  if (Number.isInteger(number) && !Number.isSafeInteger(number)) return false;
+  return digitsOf(written) === digitsOf(String(number));
 }
 
 function digitsOf(number: string): string {

@@ -45,18 +45,12 @@ test('NDJSON with values of any type', async () => {
   expect(rows).toBe('7\t["x"]\nb\tnull\n');
 });
 
-test('NDJSON stays as it was written, and keys that cannot be read exactly are refused', async () => {
+test('NDJSON stays as it was written, and so do keys that a double cannot hold', async () => {
   const lines = ['{"id":"a","n":1234567890123456789}', '{"id":"b", "n": 1.0}'];
   const [, rows] = await loadText('rows.ndjson', lines.join('\n'), '--key', 'id');
   expect(rows).toBe(`a\t${lines[0]}\nb\t${lines[1]}\n`);
-  for (const parameters of [
-    ['--key', 'n'],
-    ['--key', 'id', '--value', 'n'],
-  ]) {
-    const [refused, none] = await loadText('rows.ndjson', lines.join('\n'), ...parameters);
-    expect([refused.code, none]).toEqual([2, '']);
-    expect(refused.error).toContain('write it as a string: column=n line=1');
-  }
+  const [, byNumber] = await loadText('rows.ndjson', lines.join('\n'), '--key', 'n', '--value', 'id');
+  expect(byNumber).toBe('1\tb\n1234567890123456789\ta\n');
 });
 
 test.each([
@@ -65,18 +59,48 @@ test.each([
   '1.00000000000000000001',
   '1e-400',
   '1e400',
-])('a value of %s would be rounded, and is refused', async (value) => {
-  const [refused, none] = await loadText(
+  '1000000000000000000000',
+])('a value of %s would be changed, and is taken as it was written', async (value) => {
+  const [, rows] = await loadText(
     'rows.ndjson',
-    `{"k":"\\"","v":${value}}`,
+    `{"k":"a","v": ${value} ,"w":"\\""}`,
     '--key',
     'k',
     '--value',
     'v',
   );
-  expect([refused.code, none]).toEqual([2, '']);
-  expect(refused.error).toContain('write it as a string: column=v line=1');
+  expect(rows).toBe(`a\t${value}\n`);
 });
+
+test('a key is not taken for rounded because another column is rounded to it', async () => {
+  const [, rows] = await loadText(
+    'rows.ndjson',
+    '{"k":1.0,"v":1.00000000000000001}',
+    '--key',
+    'k',
+    '--value',
+    'v',
+  );
+  expect(rows).toBe('1\t1.00000000000000001\n');
+});
+
+test('a directory is no file to load', () =>
+  withDirectory(async (directory) => {
+    const { code, error } = await call([
+      'load',
+      directory,
+      '--format',
+      'csv',
+      '--key',
+      'k',
+      '--url',
+      'memory:',
+    ]);
+    expect([code, error]).toEqual([
+      3,
+      `clortho: the file cannot be read: file=${directory} error=EISDIR (CLORTHO_NOT_FOUND)\n`,
+    ]);
+  }));
 
 test('numbers that keep their digits are taken, whatever other columns and strings hold', async () => {
   const line =

@@ -50,7 +50,7 @@ export class NewFiles {
     this.#isClosed = true;
     const spare = await this.#takeSpare();
     if (spare === undefined) return;
-    await closeFile(spare.descriptor);
+    await closeFile(spare.descriptor).catch(() => undefined); // Nothing was written to it.
     await unlink(spare.path).catch(() => undefined); // The sweep takes what stays.
   }
 

@@ -12,10 +12,11 @@
  * Invariants:
  * - The mark names a commit only after LMDB has returned from it.
  */
-import { closeSync, constants, openSync, readFileSync, writeSync } from 'node:fs';
+import { constants, openSync, readFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { checksum } from '@clortho/base';
 import { type LatestRoot, readLatestRoot } from './file.ts';
+import { letGo } from './let-go.ts';
 
 const FILE = 'registers.commit';
 const CHECKSUM_OFFSET = 8;
@@ -28,7 +29,12 @@ export class CommitMark {
 
   constructor(path: string) {
     this.#data = openSync(path, 'r');
-    this.#mark = openSync(markOf(path), constants.O_WRONLY | constants.O_CREAT);
+    try {
+      this.#mark = openSync(markOf(path), constants.O_WRONLY | constants.O_CREAT);
+    } catch (error) {
+      letGo(this.#data);
+      throw error;
+    }
   }
 
   /** Names the last commit, and returns it. Nobody may write to the registers meanwhile. */
@@ -43,8 +49,8 @@ export class CommitMark {
 
   /** Closes the files. */
   close(): void {
-    closeSync(this.#data);
-    closeSync(this.#mark);
+    letGo(this.#data);
+    letGo(this.#mark);
   }
 }
 

@@ -16,10 +16,10 @@
  * - A file without the marker holds nothing else either, or it is refused.
  * - A file with the marker has a durable name, and so have the directories above it: to open it flushes nothing.
  */
-import { stat, statfs } from 'node:fs/promises';
+import { rm, stat, statfs } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { ClorthoError, equalBytes } from '@clortho/base';
+import { ClorthoError, equalBytes, isClorthoError } from '@clortho/base';
 import type * as Lmdb from 'lmdb';
 import { CommitMark } from './commit-mark.ts';
 import { MARKER, MARKER_KEY } from './database-keys.ts';
@@ -61,12 +61,22 @@ export async function openDatabase(path: string): Promise<Database> {
   if (blocks[0] !== undefined) await checkLmdbFile(path);
   if (blocks.some((count = 0) => count === 0)) await checkRoom(dirname(path));
   if (blocks[1] === undefined) await createLockFile(`${path}-lock`, READERS_MAX);
+  if (blocks[2] !== undefined) await removeIfDamaged(gatePath);
   const gate = openFileAt(gatePath);
-  return gate.transactionSync(() => {
-    const data = openFileAt(path);
-    const mark = new CommitMark(path);
-    return { data, gate, mark, sweptAtBytes: mark.set().usedBytes };
-  });
+  let data: Binary | undefined;
+  let mark: CommitMark | undefined;
+  try {
+    return gate.transactionSync(() => {
+      data = openFileAt(path);
+      mark = new CommitMark(path);
+      return { data, gate, mark, sweptAtBytes: mark.set().usedBytes };
+    });
+  } catch (error) {
+    mark?.close();
+    await data?.close();
+    await gate.close();
+    throw error;
+  }
 }
 
 /**
@@ -143,6 +153,14 @@ export async function checkMarker(
   writeTo(database, () => {
     data.putSync(MARKER_KEY, MARKER);
   });
+}
+
+/** A gate is never flushed, so a loss of power may leave anything of it. Its lock is in another file: who has it open keeps the same one. */
+async function removeIfDamaged(gatePath: string): Promise<void> {
+  await checkLmdbFile(gatePath).catch((error: unknown) =>
+    // Whatever else is wrong, LMDB will say; a file that another process has just removed it makes anew.
+    isClorthoError(error, 'CLORTHO_CORRUPT') ? rm(gatePath, { force: true }) : undefined,
+  );
 }
 
 /** LMDB maps its lock files before they have blocks: on a full disk, to touch them ends the process. */

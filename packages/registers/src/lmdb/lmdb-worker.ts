@@ -5,11 +5,13 @@
  * waited for with a limit; here the wait holds up only lists and other swaps, for reads go another way then.
  *
  * Invariants:
- * - Every request is answered exactly once, unless the file cannot be opened, which ends the thread.
+ * - Every request is answered exactly once, unless the file cannot be opened, which ends the thread. One after the other.
+ * - After a commit of unknown outcome the file is opened anew: where the page that decides was not written, LMDB refuses all that follows.
  */
 
 import { dirname } from 'node:path';
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
+import { limiter } from '@clortho/base';
 import { checkMarker, closeDatabase, type Database, openDatabase } from './database.ts';
 import { beforeExit } from './exit-guard.ts';
 import {
@@ -18,6 +20,7 @@ import {
   GROUP_BEGUN,
   moveGroup,
   type NumberedRequest,
+  type SwapOutcome,
   type ThreadReply,
   type ThreadRequest,
   type ThreadResults,
@@ -28,9 +31,9 @@ import { readPage, readRegisters, swapGroup } from './transactions.ts';
 await serve(parentPort as MessagePort, workerData as ThreadStart);
 
 async function serve(port: MessagePort, { path, groupState, exitWords }: ThreadStart): Promise<void> {
-  let database: Database;
+  let opened: Database | undefined;
   try {
-    database = await beforeExit(exitWords, () => openDatabase(path));
+    opened = await beforeExit(exitWords, () => openDatabase(path));
   } catch (error) {
     const failure = encodeFailure(
       error,
@@ -40,7 +43,18 @@ async function serve(port: MessagePort, { path, groupState, exitWords }: ThreadS
     port.postMessage({ id: undefined, failure } satisfies ThreadReply);
     return;
   }
+  const close = async (): Promise<void> => {
+    const closing = opened;
+    opened = undefined;
+    if (closing !== undefined) await closeDatabase(closing);
+  };
   const perform = async (request: ThreadRequest): Promise<ThreadResults[ThreadRequest['kind']]> => {
+    if (request.kind === 'close') {
+      await close().finally(() => port.close()); // Ends the thread, which is the answer.
+      return null;
+    }
+    opened ??= await openDatabase(path);
+    const database = opened;
     switch (request.kind) {
       case 'prepare':
         await checkMarker(database, path, request.create);
@@ -52,12 +66,9 @@ async function serve(port: MessagePort, { path, groupState, exitWords }: ThreadS
       case 'swap': {
         const outcomes = swapGroup(database, request.swaps, () => moveGroup(groupState, GROUP_BEGUN));
         freeLarge(request.swaps.flat().map(({ value }) => value));
+        if (outcomes?.some(isUnknown) === true) await close();
         return outcomes;
       }
-      case 'close':
-        await closeDatabase(database);
-        port.close(); // Ends the thread, which is the answer.
-        return null;
     }
   };
   const answer = async ({ id, request }: NumberedRequest): Promise<ThreadReply> => {
@@ -67,10 +78,17 @@ async function serve(port: MessagePort, { path, groupState, exitWords }: ThreadS
       return { id, failure: encodeFailure(error, 'CLORTHO_UNAVAILABLE', 'LMDB failed') };
     }
   };
+  const inOrder = limiter(1);
   port.on('message', (message: NumberedRequest) => {
-    answer(message).then(
-      (reply) => port.postMessage(reply),
-      () => port.close(),
-    );
+    inOrder
+      .run(() => answer(message))
+      .then(
+        (reply) => port.postMessage(reply),
+        () => port.close(),
+      );
   });
+}
+
+function isUnknown(outcome: SwapOutcome): boolean {
+  return 'failure' in outcome && outcome.failure.code === 'CLORTHO_OUTCOME_UNKNOWN';
 }

@@ -2,7 +2,7 @@
  * What a store's thread and its LMDB thread say to each other.
  *
  *     store's thread                                  LMDB thread
- *     prepare, read, page, swap, close  ──▶           one at a time for swaps, any number of the others
+ *     prepare, read, page, swap, close  ──▶           one group of swaps at a time, any number of the others
  *                                       ◀──  reply: the result, or why there is none
  *
  * A group of swaps is decided by one word of shared memory, so that each side knows for certain what the other did:

@@ -19,11 +19,12 @@
  * - Nothing is written. What is returned is what a read through LMDB would have found.
  * - Anything unexpected is no answer: it is left to LMDB to say what is wrong.
  */
-import { closeSync, openSync, read } from 'node:fs';
+import { openSync, read } from 'node:fs';
 import { compareBytes } from '@clortho/base';
 import { REGISTER_BYTES_MAX } from '../register-store.ts';
 import { markedTransaction } from './commit-mark.ts';
 import { type LatestRoot, latestRoot, readLatestRoot } from './file.ts';
+import { letGo } from './let-go.ts';
 
 const PAGE_HEADER_BYTES = 24;
 const NODE_HEADER_BYTES = 8;
@@ -65,7 +66,7 @@ export class RegisterFile {
     } catch {
       // LMDB will find the same, and say it.
     } finally {
-      if (descriptor !== undefined) closeSync(descriptor);
+      if (descriptor !== undefined) letGo(descriptor);
     }
     return undefined;
   }

@@ -22,7 +22,7 @@ import type { Deadlines } from './deadlines.ts';
 import { decodeFailure, GROUP_WAITING, GROUP_WITHDRAWN, moveGroup, type SwapOutcome } from './messages.ts';
 import { lockedError } from './thread-link.ts';
 
-/** Sends a group to the thread; `null` if it was withdrawn. Rejects only if the thread ended. */
+/** Sends a group to the thread; `null` if it was withdrawn. Rejects only if the thread ended, or has no file open. */
 export type SendGroup = (
   swaps: readonly (readonly RegisterChange[])[],
 ) => Promise<readonly SwapOutcome[] | null>;
