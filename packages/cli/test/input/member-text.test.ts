@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { memberText } from '../../src/input/member-text.ts';
 
 test('the text of a member is what `JSON.parse` takes for it, however the object is spaced, nested and escaped', () => {
-  const name = fc.string({ unit: fc.constantFrom(...'a"\\:,{}[] '), maxLength: 2 });
+  const name = fc.string({ unit: fc.constantFrom(...'a"\\:,{}[] '.split('')), maxLength: 2 });
   const space = fc.constantFrom('', ' ', '\t ');
   const value = fc.oneof(fc.jsonValue({ maxDepth: 2 }), name, fc.array(name), fc.dictionary(name, name));
   const member = fc.record({ name, value, space, isEscaped: fc.boolean() });

@@ -23,8 +23,9 @@ async function newDirectory(): Promise<string> {
 
 async function swapOnce(directory: string, version: number): Promise<void> {
   const store = await lmdbRegisterStore(directory, { create: true });
-  const swapped = store.compareAndSwap([{ key: 'k', expect: version, value: new Uint8Array(3) }]);
-  expect(await swapped.finally(() => store.close())).toEqual({ applied: true });
+  const swapped = await store.compareAndSwap([{ key: 'k', expect: version, value: new Uint8Array(3) }]);
+  await store.close();
+  expect(swapped).toEqual({ applied: true });
 }
 
 test.runIf(isLinux).each([
@@ -41,7 +42,7 @@ test.runIf(isLinux).each([
 test.each([
   ['zeros', () => new Uint8Array(8192)],
   ['its first page', (whole: Uint8Array) => whole.subarray(0, whole.length / 2)],
-])('a gate of which %s are left is made again', async (_, damaged) => {
+])('a damaged gate is made again: %s', async (_, damaged) => {
   const directory = await newDirectory();
   await swapOnce(directory, 0);
   const gate = join(directory, 'registers.gate');

@@ -164,11 +164,13 @@ class Runs {
     const level = free.at(-FAN_IN_MIN)?.facts.level;
     if (level === undefined) return;
     const inputs = free.slice(free.findLastIndex(({ facts }) => facts.level > level) + 1);
-    const merge = mergeFiles(this.#pool, this.#objects, inputs).then((output) => {
-      files.splice(files.indexOf(inputs[0] as SortedFile), inputs.length, output);
-      this.#merges.delete(inputs);
-      this.#mergeDue();
-    });
-    this.#merges.set(inputs, merge);
+    this.#merges.set(inputs, this.#merge(inputs));
+  }
+
+  async #merge(inputs: readonly SortedFile[]): Promise<void> {
+    const output = await mergeFiles(this.#pool, this.#objects, inputs);
+    this.files.splice(this.files.indexOf(inputs[0] as SortedFile), inputs.length, output);
+    this.#merges.delete(inputs);
+    this.#mergeDue();
   }
 }
