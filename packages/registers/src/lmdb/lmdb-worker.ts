@@ -5,7 +5,7 @@
  * waited for with a limit; here the wait holds up only lists and other swaps, for reads go another way then.
  *
  * Invariants:
- * - Every request is answered exactly once, unless the file cannot be opened, which ends the thread. One after the other.
+ * - Requests are answered one after the other, each exactly once, unless the file cannot be opened at the start, which ends the thread.
  * - After a commit of unknown outcome the file is opened anew: where the page that decides was not written, LMDB refuses all that follows.
  */
 
