@@ -20,6 +20,7 @@
  */
 import { abortedError, ClorthoError, Flight } from '@clortho/base';
 import { Doorkeeper } from './doorkeeper.ts';
+import type { MissCurve } from './miss-curve.ts';
 import { invalidKey, s3Fifo } from './s3-fifo.ts';
 
 /** Of keys that were not admitted, this many for each cached value are remembered. More let in what is not read again; fewer are slow to follow a change. */
@@ -33,6 +34,8 @@ export interface BlockCacheOptions<V> {
   readonly weigh: (value: V) => number;
   /** The most evicted keys that are remembered; by default as many as there are cached values. */
   readonly ghostEntriesMax?: number | undefined;
+  /** Is told of every value that is found, taken in, not admitted or removed. */
+  readonly curve?: MissCurve | undefined;
 }
 
 /** Makes a value. `signal` aborts when nobody waits for it any more; there is none where somebody will in any case. */
@@ -101,6 +104,12 @@ export interface BlockCache<V> {
    * @throws {ClorthoError} `CLORTHO_INVALID` if `bytes` is not a non-negative integer.
    */
   lend(bytes: number, recall: () => void): boolean;
+  /**
+   * Sets the budget. A smaller one ends the loan, and evicts at once what does not fit.
+   *
+   * @throws {ClorthoError} `CLORTHO_INVALID` if it is not a non-negative integer, or less than what is pinned.
+   */
+  resize(bytesMax: number): void;
   /** Removes the key. A load of it that is in flight is returned to its callers and not cached. */
   delete(key: number): void;
   /** Removes all keys in `[first, end)`, as {@link BlockCache.delete} does. */
@@ -118,10 +127,10 @@ export interface BlockCache<V> {
  * @throws {ClorthoError} `CLORTHO_INVALID` if a limit is not a non-negative integer.
  */
 export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
-  const { bytesMax, weigh, ghostEntriesMax } = options;
-  requireLimit('bytesMax', bytesMax);
+  const { weigh, ghostEntriesMax, curve } = options;
+  requireLimit('bytesMax', options.bytesMax);
   if (ghostEntriesMax !== undefined) requireLimit('ghostEntriesMax', ghostEntriesMax);
-  const resident = s3Fifo<V>(bytesMax, ghostEntriesMax);
+  const resident = s3Fifo<V>(options.bytesMax, ghostEntriesMax);
   const flights = new Map<number, Flight<V>>();
   const doorkeeper = new Doorkeeper();
   let hits = 0;
@@ -131,7 +140,14 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
   const keep = (key: number, value: V): void => {
     if (value === undefined)
       throw new ClorthoError('CLORTHO_INVALID', `a value is not undefined: key=${key}`);
-    resident.set(key, value, weigh(value));
+    const weight = weigh(value);
+    resident.set(key, value, weight);
+    curve?.note(key, weight);
+  };
+
+  const noteHit = (key: number, value: V): void => {
+    hits += 1;
+    curve?.note(key, weigh(value));
   };
 
   const startLoad = (key: number, load: Loader<V>, signal: AbortSignal | undefined): Promise<V> => {
@@ -164,21 +180,23 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
   return {
     get(key, willAskAgain) {
       const value = resident.get(key);
-      if (value !== undefined) hits += 1;
+      if (value !== undefined) noteHit(key, value);
       else if (willAskAgain !== true) misses += 1;
       return value;
     },
     has: (key) => resident.has(key),
     admits(key, weight) {
-      const { bytes, entries } = resident.counts();
+      const { bytes, entries, bytesMax } = resident.counts();
       if (bytes + 2 * weight <= bytesMax || resident.has(key) || flights.has(key)) return true;
-      return doorkeeper.knocks(key, entries * DOOR_SHARE);
+      if (doorkeeper.knocks(key, entries * DOOR_SHARE)) return true;
+      curve?.note(key, weight);
+      return false;
     },
     load(key, load, signal) {
       if (signal?.aborted === true) return Promise.reject(abortedError(signal));
       const value = resident.get(key);
       if (value !== undefined) {
-        hits += 1;
+        noteHit(key, value);
         return Promise.resolve(value);
       }
       const flight = flights.get(key);
@@ -193,19 +211,26 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       requireLimit('bytes', bytes);
       return resident.lend(bytes, recall);
     },
+    resize(bytesMax) {
+      requireLimit('bytesMax', bytesMax);
+      resident.resize(bytesMax);
+    },
     delete(key) {
+      curve?.deleteRange(key, key + 1);
       resident.delete(key);
       flights.delete(key);
     },
     deleteRange(first, end) {
+      curve?.deleteRange(first, end);
       resident.deleteRange(first, end);
       for (const key of flights.keys()) if (key >= first && key < end) flights.delete(key);
     },
     clear() {
+      curve?.deleteRange(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
       resident.clear();
       flights.clear();
     },
-    stats: () => ({ hits, misses, loads, ...resident.counts(), bytesMax }),
+    stats: () => ({ hits, misses, loads, ...resident.counts() }),
   };
 }
 

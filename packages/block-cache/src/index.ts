@@ -18,4 +18,5 @@ export type { CacheFile, CacheFileSystem } from './disk/file-system.ts';
 export type { DiskCacheOptions } from './disk/open-pages.ts';
 export type { CachedObject } from './disk/page-key.ts';
 export type { FetchRange } from './disk/page-loader.ts';
+export { MissCurve, type MissCurveOptions } from './miss-curve.ts';
 export { RowCache, type RowCacheOptions, type RowCacheStats } from './row-cache.ts';

@@ -22,6 +22,8 @@ import { ClorthoError, unfilledMemory, writeBytes } from '@clortho/base';
 export interface RowCacheOptions {
   /** The memory that it takes in all, of which it uses 1 GiB at most; 0 keeps nothing. */
   readonly bytesMax: number;
+  /** The part of the memory for rows that one of them may take, up to a half; a 64th by default. */
+  readonly rowFraction?: number | undefined;
 }
 
 /** What a row cache did, and what it holds. */
@@ -61,8 +63,6 @@ const WORDS_PER_SLOT = 2;
 const BUCKET_WORDS = SLOTS_PER_BUCKET * WORDS_PER_SLOT;
 /** How many bytes of the ring a slot is there for: fewer slots than rows would waste rows, more waste memory. */
 const BYTES_PER_SLOT = 40;
-/** A row takes at most this part of the ring. */
-const ROW_FRACTION = 1 / 64;
 /** The memory that is set aside first. */
 const FIRST_BYTES = 1024 * 1024;
 /** So many rows go round for one that comes: else one call could move all of them. */
@@ -104,14 +104,17 @@ export class RowCache {
   /**
    * Creates an empty cache.
    *
-   * @throws {ClorthoError} `CLORTHO_INVALID` if the budget is not a safe integer from 0.
+   * @throws {ClorthoError} `CLORTHO_INVALID` if the budget is not a safe integer from 0, or the fraction out of its range.
    */
-  constructor({ bytesMax }: RowCacheOptions) {
+  constructor({ bytesMax, rowFraction = 1 / 64 }: RowCacheOptions) {
     if (!Number.isSafeInteger(bytesMax) || bytesMax < 0) {
       throw new ClorthoError('CLORTHO_INVALID', `a budget is a safe integer from 0: bytesMax=${bytesMax}`);
     }
+    if (!(rowFraction > 0 && rowFraction <= 1 / 2)) {
+      throw new ClorthoError('CLORTHO_INVALID', `a row takes up to a half: rowFraction=${rowFraction}`);
+    }
     this.#all = sizesOf(Math.min(bytesMax, BYTES_MAX));
-    this.#rowBytesMax = Math.floor(this.#all.ringBytes * ROW_FRACTION);
+    this.#rowBytesMax = Math.floor(this.#all.ringBytes * rowFraction);
   }
 
   /** Tells whether rows that come take the place of others. */

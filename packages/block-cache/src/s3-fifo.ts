@@ -30,8 +30,8 @@ const USES_TO_PROMOTE = 2;
 
 /** A synchronous weighted cache; see {@link s3Fifo}. */
 export interface S3Fifo<V> {
-  /** Returns how many entries were pushed out by others and taken in, and how many are there with what weight. */
-  counts(): Readonly<Record<'evictions' | 'inserted' | 'entries' | 'bytes', number>>;
+  /** Returns how many entries were pushed out by others and taken in, and how many are there with what weight of what budget. */
+  counts(): Readonly<Record<'evictions' | 'inserted' | 'entries' | 'bytes' | 'bytesMax', number>>;
   /** Returns the resident value and counts a use. */
   get(key: number): V | undefined;
   /** Tells whether the key has a resident value; that is no use of it. */
@@ -42,6 +42,8 @@ export interface S3Fifo<V> {
   pin(key: number): (() => void) | undefined;
   /** Lends room that is free, in place of what was lent before; `recall` is called when it is taken back. Tells whether it did. */
   lend(bytes: number, recall: () => void): boolean;
+  /** Evicts down to another budget, or throws if more is pinned. */
+  resize(bytesMax: number): void;
   /** Forgets the key, its ghost included. */
   delete(key: number): void;
   /** Forgets all keys in `[first, end)`. */
@@ -55,15 +57,15 @@ export function invalidKey(key: number): ClorthoError {
   return new ClorthoError('CLORTHO_INVALID', `a key is a safe integer: key=${key}`);
 }
 
-/** Returns an empty cache of `bytesMax`, remembering at most `ghostEntriesMax` evicted keys. */
-export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined): S3Fifo<V> {
+/** Returns an empty cache of `firstBytesMax`, remembering at most `ghostEntriesMax` evicted keys. */
+export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undefined): S3Fifo<V> {
   const known = keyTable<Entry<V>>();
   const small = entryQueue<V>();
   const main = entryQueue<V>();
   const ghosts = entryQueue<V>();
   const pinned = entryQueue<V>();
   const queues = [small, main, ghosts, pinned];
-  const smallBytes = bytesMax * SMALL_SHARE;
+  let bytesMax = firstBytesMax;
   let evictions = 0;
   let inserted = 0;
   let loan: { readonly bytes: number; readonly recall: () => void } | undefined;
@@ -116,7 +118,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
     while (residentBytes() + weight > bytesMax) {
       const fromSmall = small.oldest;
       const fromMain = main.oldest;
-      if (fromSmall !== undefined && (fromMain === undefined || small.bytes >= smallBytes)) {
+      if (fromSmall !== undefined && (fromMain === undefined || small.bytes >= bytesMax * SMALL_SHARE)) {
         evictFromSmall(fromSmall);
       } else {
         evictFromMain(fromMain as Entry<V>);
@@ -144,6 +146,7 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
       inserted,
       bytes: residentBytes(),
       entries: small.entries + main.entries + pinned.entries,
+      bytesMax,
     }),
     get(key) {
       const entry = known.get(key);
@@ -189,6 +192,15 @@ export function s3Fifo<V>(bytesMax: number, ghostEntriesMax: number | undefined)
       recallLoan();
       loan = { bytes, recall };
       return true;
+    },
+    resize(bytes) {
+      if (pinned.bytes > bytes) {
+        const facts = `bytesMax=${bytes} pinned=${pinned.bytes}`;
+        throw new ClorthoError('CLORTHO_INVALID', `a budget has room for what is pinned: ${facts}`);
+      }
+      if (bytes < bytesMax) recallLoan();
+      bytesMax = bytes;
+      makeRoom(0);
     },
     delete(key) {
       const entry = known.get(key);

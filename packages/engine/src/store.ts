@@ -85,6 +85,7 @@ import { runTransaction, type TransactOptions, type TransactResult } from './tra
 import type { Transaction } from './transaction/transaction.ts';
 import type { VerifyOptions, VerifyReport } from './verify/verify-report.ts';
 import { verifyStore } from './verify/verify-store.ts';
+import { CacheBalance, shareOf } from './view/cache-balance.ts';
 import { forgetDropped } from './view/forget-dropped.ts';
 import { Refresher } from './view/refresher.ts';
 import { ScannedViews } from './view/scanned-views.ts';
@@ -113,8 +114,6 @@ export interface StoreParts {
 
 const MIB = 1024 * 1024;
 const CACHE_BYTES = 256 * MIB;
-/** What part of the memory for blocks is for single rows that were read lately. */
-const ROW_FRACTION = 1 / 8;
 /** So much more is for ranges of keys in which scans found nothing. */
 const GAP_FRACTION = 1 / 128;
 /** And so much for what operands were folded to. */
@@ -160,10 +159,11 @@ export class Store {
       disk,
       onEvent: options.onEvent,
     });
-    this.#tables = this.#tablesOver(this.#files);
+    this.#tables = this.#tablesOver(this.#files, () => balance.noteRead());
     const cacheBytes = options.cacheBytes ?? CACHE_BYTES;
     const blockBytes = options.tuning?.blockBytes ?? 32 * 1024;
-    this.#known = new KnownRows(this.#tables, Math.floor(cacheBytes * ROW_FRACTION));
+    this.#known = new KnownRows(this.#tables, shareOf(cacheBytes));
+    const balance = new CacheBalance(this.#known, this.#tables);
     this.#pressure = new BackPressure({
       clock: this.#clock,
       tuning: options.tuning ?? {},
@@ -642,12 +642,13 @@ export class Store {
     return { batch, timestamp: named, condition, signal: options.signal };
   }
 
-  #tablesOver(files: StoredFiles): Tables {
+  #tablesOver(files: StoredFiles, onRead?: () => void): Tables {
     const { catalog, options } = this.#parts;
     return new Tables({
       files,
       clock: this.#parts.manifest.clock,
-      cacheBytes: Math.ceil((options.cacheBytes ?? CACHE_BYTES) * (1 - ROW_FRACTION)),
+      cacheBytes: options.cacheBytes ?? CACHE_BYTES,
+      onRead,
       tableBytes: Math.floor(options.tableBytes ?? 64 * MIB),
       collectors: (family) => catalog.collectorsOf(family),
     });

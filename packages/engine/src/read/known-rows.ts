@@ -16,18 +16,20 @@
  * - A row with the mark of a chain was read of the newest state, and goes or is replaced when we are told of a commit on its key.
  */
 import { EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
-import { RowCache, type RowCacheStats } from '@clortho/block-cache';
+import type { MissCurve, RowCache, RowCacheStats } from '@clortho/block-cache';
 import type { Resolved } from '@clortho/compaction';
 import { type Edit, type FamilyFiles, NO_FILES, type ShardState } from '@clortho/manifest';
 import { NEVER, PUT } from '@clortho/sst';
 import type { OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { ReducedRows } from '../commit/reduce.ts';
+import { curveOfShares, type RowShareholder } from '../view/cache-balance.ts';
 import { editsSince, type StoreView } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
 import { holdsKey } from './file-bounds.ts';
 import type { LookupTarget } from './lookup.ts';
 import { RecentKeys } from './recent-keys.ts';
+import { RowShares } from './row-shares.ts';
 import { valueOfWords } from './value-of.ts';
 
 /** The mark of what may not be carried on. */
@@ -40,6 +42,11 @@ const BYTES_PER_MISSED = 128;
 const MISSED_MAX = 2 ** 23;
 /** The part of the budget for filters of what was written. */
 const WRITTEN_FRACTION = 1 / 32;
+/** What a row takes of a cache beside its key and value, about. */
+const ROW_OVERHEAD_BYTES = 64;
+const SAMPLED_PER_SHARE = 256;
+/** So many misses tell what one costs. */
+const MISSES_WEIGHED = 4096;
 
 /** The commits on a family's part of a shard, along all states of its files. */
 interface Commits {
@@ -47,6 +54,8 @@ interface Commits {
   toldFrom: number;
   /** The timestamp of the last commit. */
   last: number;
+  /** What `toldFrom` was when a chain ended last: what was read before it says nothing of the present. */
+  lostBelow: number;
 }
 
 /** One state of a family's files. */
@@ -58,42 +67,54 @@ interface Files {
 }
 
 /** See the module. */
-export class KnownRows {
+export class KnownRows implements RowShareholder {
+  /** Of rows that are there, and small enough. */
+  readonly curve: MissCurve;
+  /** See {@link RowShareholder}. */
+  loadedFraction = 1;
   readonly #tables: Tables;
-  #rows: RowCache;
+  readonly #shareBytes: number;
+  #rows: RowShares;
   readonly #hash: Hash64 = { low: 0, high: 0 };
-  /** A power of two. */
-  readonly #missedMax: number;
   /** Of the last keys that were read and not known, half of the hash, by the other half. */
   #missed: Uint32Array | undefined;
   readonly #written: RecentKeys;
   readonly #states = new WeakMap<FamilyFiles, Files>();
   #nextChain = NO_CHAIN + 1;
-  /** How often a row was found that says nothing of the time that was asked for. */
-  #untimely = 0;
+  #hits = 0;
+  #misses = 0;
   /** The files that were asked about last. */
   #files: FamilyFiles = NO_FILES;
   #state: Files = { chain: NO_CHAIN, newest: 0, commits: nothingTold() };
 
-  /** Knows nothing yet, and will take `bytesMax` bytes of memory at most, or a sixteenth more for keys that were missed or written. */
-  constructor(tables: Tables, bytesMax: number) {
+  /** Knows nothing yet, and has one share of memory; it takes a sixteenth more for keys that were missed or written. */
+  constructor(tables: Tables, shareBytes: number) {
     this.#tables = tables;
-    this.#rows = new RowCache({ bytesMax });
-    this.#written = new RecentKeys(bytesMax * WRITTEN_FRACTION);
-    this.#missedMax =
-      2 ** Math.floor(Math.log2(Math.min(MISSED_MAX, Math.max(1, bytesMax / BYTES_PER_MISSED))));
+    this.#rows = new RowShares(shareBytes);
+    this.#shareBytes = shareBytes;
+    this.#written = new RecentKeys(shareBytes * WRITTEN_FRACTION);
+    this.curve = curveOfShares(shareBytes, SAMPLED_PER_SHARE);
   }
 
   /** The counters of the cache; a hit is an answer. */
   get stats(): RowCacheStats {
-    const stats = this.#rows.stats();
-    return { ...stats, hits: stats.hits - this.#untimely, misses: stats.misses + this.#untimely };
+    return { hits: this.#hits, misses: this.#misses, ...this.#rows.stats };
+  }
+
+  /** Whether rows that come take the place of others. */
+  get isFull(): boolean {
+    return this.#rows.isFull;
+  }
+
+  /** Takes so many shares from now on. */
+  resize(shares: number): void {
+    this.#rows.resize(shares);
+    this.#missed = undefined;
   }
 
   /** Lets go of all rows, and keeps none from now on. */
   close(): void {
-    this.#rows = new RowCache({ bytesMax: 0 });
-    this.#untimely = 0;
+    this.#rows = new RowShares(0);
   }
 
   /** Has the processor fetch what {@link writtenUpTo} looks at, while the caller waits for something else. */
@@ -113,13 +134,21 @@ export class KnownRows {
     hash: Hash64,
   ): OwnBytes | null | undefined {
     if (!isSteady(family)) return undefined;
-    const rows = this.#rows;
-    if (!rows.find(family.record.number, key, hash.low | 0, hash.high | 0)) return undefined;
-    if (asOf < rows.since || (asOf > rows.until && !this.#holdsUpTo(files, asOf, key, hash))) {
-      this.#untimely += 1;
+    const space = family.record.number;
+    const rows = this.#rows.find(space, key, hash.low | 0, hash.high | 0);
+    if (
+      rows === undefined ||
+      asOf < rows.since ||
+      (asOf > rows.until && !this.#holdsUpTo(rows, files, asOf, key, hash))
+    ) {
+      this.#misses += 1;
       return undefined;
     }
+    this.#hits += 1;
     if (rows.valueEnd < rows.valueStart) return null;
+    const weight = key.length + rows.valueEnd - rows.valueStart + ROW_OVERHEAD_BYTES;
+    if (this.curve.samples(hash.high ^ space, weight))
+      this.curve.note(hash.high ^ space, weight, this.#versionOf(files, rows.mark, rows.since, rows.until));
     return valueOfWords(rows.words, rows.valueStart, rows.valueEnd);
   }
 
@@ -133,33 +162,40 @@ export class KnownRows {
     // We may have been told of a commit on the key after the state that was read.
     if (time.asOf < commits.last) return;
     if (!this.#wasMissed(low, high)) return;
-    this.#rows.put(family.record.number, key, low, high, time.asOf, time.asOf, chain, EMPTY_BYTES, 0, -1);
+    const space = family.record.number;
+    const rows = this.#rows.homeOf(space, key, low, high);
+    rows.put(space, key, low, high, time.asOf, time.asOf, chain, EMPTY_BYTES, 0, -1);
   }
 
   /**
    * Takes in what a lookup of a key came to. In place of other rows only if the key was missed before, lately; so, too, a version of the past
-   * in place of what is known of its key. `hash` is that of the key.
+   * in place of what is known of its key. `hash` is that of the key; the row `wasLoaded` if memory could not answer.
    */
   note(
     { family, files, time }: LookupTarget,
     key: Uint8Array,
     hash: Hash64,
     found: Omit<Resolved, 'owned'>,
+    wasLoaded: boolean,
   ): void {
-    const { valueStart, valueEnd } = found;
+    const { timestamp, valueBytes, valueStart, valueEnd } = found;
     if (!isSteady(family) || valueEnd - valueStart > VALUE_BYTES_MAX) return;
     const low = hash.low | 0;
     const high = hash.high | 0;
     const { chain, commits } = this.#stateOf(files);
     // We may have been told of a commit on the key after the state that was read, when the row was not here yet.
     const isPresent = time.latest && time.asOf >= commits.last;
+    const mark = isPresent ? chain : NO_CHAIN;
+    const space = family.record.number;
+    const weight = key.length + valueEnd - valueStart + ROW_OVERHEAD_BYTES;
+    if (this.curve.samples(high ^ space, weight))
+      this.curve.note(high ^ space, weight, this.#versionOf(files, mark, timestamp, time.asOf));
+    this.loadedFraction += ((wasLoaded ? 1 : 0) - this.loadedFraction) / MISSES_WEIGHED;
     const displaces = this.#rows.mayHold(low, high) ? !isPresent : this.#rows.isFull;
     // Misses of the past are told from those of the present.
     if (displaces && !this.#wasMissed(low, isPresent ? high : ~high)) return;
-    const { timestamp, valueBytes } = found;
-    const mark = isPresent ? chain : NO_CHAIN;
-    const space = family.record.number;
-    this.#rows.put(space, key, low, high, timestamp, time.asOf, mark, valueBytes, valueStart, valueEnd);
+    const rows = this.#rows.homeOf(space, key, low, high);
+    rows.put(space, key, low, high, timestamp, time.asOf, mark, valueBytes, valueStart, valueEnd);
   }
 
   /**
@@ -184,7 +220,10 @@ export class KnownRows {
       const [value, start, end] =
         folded === undefined ? [bytes, keyEnd, valueEnds[operation] as number] : [folded, 0, folded.length];
       if (kinds[row] !== PUT || end - start > VALUE_BYTES_MAX) this.#rows.remove(number, key, low, high);
-      else this.#rows.put(number, key, low, high, timestamp, timestamp, chain, value, start, end);
+      else {
+        const home = this.#rows.homeOf(number, key, low, high);
+        home.put(number, key, low, high, timestamp, timestamp, chain, value, start, end);
+      }
     }
     if (commits.toldFrom === NEVER) commits.toldFrom = timestamp - 1;
     commits.last = Math.max(commits.last, timestamp);
@@ -215,6 +254,7 @@ export class KnownRows {
           commits.last = newest;
         }
         const isSameChain = edits?.every((edit) => keepsRuns(edit, family)) === true;
+        if (!isSameChain) commits.lostBelow = Math.min(commits.toldFrom, commits.last);
         this.#states.set(next, this.#newState(next, isSameChain ? chain : this.#nextChain++, commits));
       }
     }
@@ -223,18 +263,30 @@ export class KnownRows {
       for (const last of files.values()) this.#stateOf(last).commits.last = NEVER;
   }
 
+  /** Returns a number that is the same for two reads of a key if the row of the first, had it been kept, would answer the second. */
+  #versionOf(files: FamilyFiles, mark: number, since: number, until: number): number {
+    if (mark === NO_CHAIN) return -until;
+    const { toldFrom, lostBelow } = this.#stateOf(files).commits;
+    return lostBelow + (since > toldFrom ? 0 : since);
+  }
+
   /** Notes that a key is not known, and tells whether it was not before, lately. */
   #wasMissed(low: number, high: number): boolean {
-    this.#missed ??= new Uint32Array(this.#missedMax);
-    const slot = low & (this.#missedMax - 1);
+    this.#missed ??= new Uint32Array(missedFor(this.#rows.count * this.#shareBytes));
+    const slot = low & (this.#missed.length - 1);
     const wasMissed = this.#missed[slot] === high >>> 0;
     this.#missed[slot] = high;
     return wasMissed;
   }
 
-  /** Tells whether the row that was found last is still the truth at a later time, and notes that. */
-  #holdsUpTo(files: FamilyFiles, asOf: number, key: Uint8Array, { low, high }: Hash64): boolean {
-    const rows = this.#rows;
+  /** Tells whether the row that `rows` show is still the truth at a later time, and notes that. */
+  #holdsUpTo(
+    rows: RowCache,
+    files: FamilyFiles,
+    asOf: number,
+    key: Uint8Array,
+    { low, high }: Hash64,
+  ): boolean {
     const { mark, until } = rows;
     if (mark === NO_CHAIN) return false;
     const { chain, newest, commits } = this.#stateOf(files);
@@ -274,8 +326,13 @@ export function isSteady({ record }: Family): boolean {
   return record.kind === 'kv' && record.ttlMs === 0 && record.filter === undefined;
 }
 
+/** Returns how many keys that were missed are remembered beside so many bytes of rows, a power of two. */
+function missedFor(bytes: number): number {
+  return 2 ** Math.floor(Math.log2(Math.min(MISSED_MAX, Math.max(1, bytes / BYTES_PER_MISSED))));
+}
+
 function nothingTold(): Commits {
-  return { toldFrom: NEVER, last: 0 };
+  return { toldFrom: NEVER, last: 0, lostBelow: 0 };
 }
 
 /** Returns the timestamp of the last commit on a family that led to a state, or one above it; 0 if none did. */

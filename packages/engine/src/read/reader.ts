@@ -127,13 +127,8 @@ export class Reader {
   readonly #hash: Hash64 = { low: 0, high: 0 };
   /** How many more keys are to be known before the next one is expected to be. */
   #doubt = 0;
-  /** Makes a value of what a lookup found, and notes it. */
-  readonly #valueOf: UseFound<OwnBytes> = (resolved, target, key) => {
-    hashBytes(key, 0, key.length, this.#hash);
-    this.#context.known.note(target, key, this.#hash, resolved);
-    this.#context.turns.noteValue(resolved.valueEnd - resolved.valueStart);
-    return valueOf(resolved);
-  };
+  readonly #peekedValue = this.#noting(false);
+  readonly #loadedValue = this.#noting(true);
 
   readonly #beginScan: BeginScan = (options) => {
     const interval = keyIntervalOf(options);
@@ -371,7 +366,7 @@ export class Reader {
       const { places } = target.tables.index;
       if (step === INDEXED) return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
       if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
-      this.#context.known.note(target, key, hash, found);
+      this.#context.known.note(target, key, hash, found, false);
       return valueOfWords(found.valueWords, found.valueStart, found.valueEnd);
     } finally {
       found.clear();
@@ -381,7 +376,7 @@ export class Reader {
   #peekVersions(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
     const lookup = this.#spare.pop() ?? new Lookup();
     try {
-      return peekLookup(lookup, target, key, hash, writtenUpTo, this.#valueOf);
+      return peekLookup(lookup, target, key, hash, writtenUpTo, this.#peekedValue);
     } finally {
       lookup.end();
       this.#keep(lookup);
@@ -411,8 +406,13 @@ export class Reader {
       try {
         const settled = asOf === undefined ? undefined : await this.#settle(view, options, [key]);
         const state = stateOf(settled?.view ?? view, key);
+        // Memory was not asked yet.
+        if (options.atLeast !== undefined || (settled !== undefined && settled.view !== view)) {
+          const found = this.#peekAt(state, family, key, settled?.timestamp, now);
+          if (found !== NOT_RESIDENT) return found;
+        }
         const target = this.#target(state, family, timeOf(state, family, settled?.timestamp, now));
-        return await this.#lookup(target, key, this.#valueOf, signal);
+        return await this.#lookup(target, key, this.#loadedValue, signal);
       } catch (error) {
         view = await viewAfter(this.#context.source, error, view, restarts, signal);
       }
@@ -432,7 +432,7 @@ export class Reader {
     return this.#restarting(first, options.signal, async (view) => {
       const asOf = await this.#settle(view, options, keys);
       const values = new Array<OwnBytes | undefined>(keys.length);
-      await new Lookups(values, resolvingTo(this.#valueOf), this.#context, options.signal).run(
+      await new Lookups(values, resolvingTo(this.#loadedValue), this.#context, options.signal).run(
         keys,
         (key, place) => {
           const state = stateOf(asOf.view, key);
@@ -459,6 +459,16 @@ export class Reader {
     } finally {
       this.#keep(lookup);
     }
+  }
+
+  /** Returns what makes a value of what a lookup found, and notes it. */
+  #noting(wasLoaded: boolean): UseFound<OwnBytes> {
+    return (resolved, target, key) => {
+      hashBytes(key, 0, key.length, this.#hash);
+      this.#context.known.note(target, key, this.#hash, resolved, wasLoaded);
+      this.#context.turns.noteValue(resolved.valueEnd - resolved.valueStart);
+      return valueOf(resolved);
+    };
   }
 
   /** Keeps a lookup that has ended for the next read. */

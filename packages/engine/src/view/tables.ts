@@ -8,10 +8,11 @@
  */
 
 import { type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
-import { type BlockCache, blockCache } from '@clortho/block-cache';
+import { type BlockCache, blockCache, type MissCurve } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { copyInTurns, Pace } from '../pace.ts';
+import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balance.ts';
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, tailWeightOf } from './open-file.ts';
 import { ReadAheadBudget } from './read-ahead-budget.ts';
@@ -32,15 +33,20 @@ const AT_ONCE_FILES_MAX = 16;
 const AT_ONCE_FRACTION = 1 / 2;
 /** Fewer files are not searched for strays. */
 const SWEPT_FILES_MIN = 1024;
+/** Blocks have neighbouring keys, of which a few are an even sample. */
+const SAMPLED_PER_SHARE = 32;
 
 /** What tables need from the store. */
 export interface TablesContext {
   readonly files: StoredFiles;
   readonly clock: Clock;
+  /** For blocks and rows together. */
   readonly cacheBytes: number;
   readonly tableBytes: number;
   /** Returns the collectors of a family, for decoding statistics. */
   collectors(family: number): readonly CollectorDefinition[];
+  /** Is called when bytes of a file are asked for, other than by a merge. */
+  readonly onRead?: (() => void) | undefined;
 }
 
 /** A file that is read from bytes in memory until they are released, or found damaged. */
@@ -50,7 +56,9 @@ export interface OpenedFromBytes {
 }
 
 /** The open files of a store. */
-export class Tables {
+export class Tables implements Shareholder {
+  /** Of the block cache. */
+  readonly curve: MissCurve;
   /** Where rows lie in the blocks of the cache. */
   readonly index: HashIndex;
   /** What scans hold beside the cache. */
@@ -76,9 +84,11 @@ export class Tables {
   /** Creates an empty set. */
   constructor(context: TablesContext) {
     this.#context = context;
-    this.#blocks = blockCache<Block>({ bytesMax: context.cacheBytes, weigh: (block) => block.weight });
+    const bytesMax = this.#bytesOf(SHARES - 1);
+    this.curve = curveOfShares(shareOf(context.cacheBytes), SAMPLED_PER_SHARE);
+    this.#blocks = blockCache<Block>({ bytesMax, weigh: (block) => block.weight, curve: this.curve });
     this.index = new HashIndex(this.#blocks);
-    this.readAhead = new ReadAheadBudget(context.cacheBytes);
+    this.readAhead = new ReadAheadBudget(bytesMax);
     this.#open = blockCache<OpenFile>({
       bytesMax: context.tableBytes,
       weigh: ({ weight }) => weight,
@@ -119,6 +129,16 @@ export class Tables {
   get blockRoom(): number {
     const { bytesMax, bytes } = this.#blocks.stats();
     return bytesMax - bytes;
+  }
+
+  /** Whether that is less than a share. */
+  get isFull(): boolean {
+    return this.blockRoom < shareOf(this.#context.cacheBytes);
+  }
+
+  /** Gives the block cache so many shares. */
+  resize(shares: number): void {
+    this.#blocks.resize(this.#bytesOf(shares));
   }
 
   /** See {@link StoredFiles.isLocal}. */
@@ -377,6 +397,10 @@ export class Tables {
     return true;
   }
 
+  #bytesOf(shares: number): number {
+    return Math.ceil((this.#context.cacheBytes / SHARES) * shares);
+  }
+
   #isSmall(bytes: number): boolean {
     return bytes <= WHOLE_FRACTION * this.#context.tableBytes;
   }
@@ -414,11 +438,17 @@ export class Tables {
   }
 
   #sourceOf({ id, bytes, content }: FileEntry): SstSource {
-    const { files } = this.#context;
+    const { files, onRead } = this.#context;
     const file: StoredFile = { id, bytes, content };
     return {
-      read: (offset, length, signal) => files.read(file, offset, length, signal),
-      readNear: (offset, length, signal) => files.readNear(file, offset, length, signal),
+      read: (offset, length, signal) => {
+        onRead?.();
+        return files.read(file, offset, length, signal);
+      },
+      readNear: (offset, length, signal) => {
+        onRead?.();
+        return files.readNear(file, offset, length, signal);
+      },
       done: (bytes) => files.done(bytes),
       mayReadEarly: () => files.mayReadEarly,
       distrust: () => files.distrust(file),
