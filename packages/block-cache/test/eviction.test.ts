@@ -22,6 +22,25 @@ describe('eviction', () => {
     expect(cache.stats()).toMatchObject({ entries: 20, evictions: 981 });
   });
 
+  it('follows its budget down and up, and keeps what is used or pinned', () => {
+    const cache = blockCache<number>({ bytesMax: 30, weigh: () => 1 });
+    for (let key = 0; key < 20; key += 1) cache.set(key, key);
+    let recalls = 0;
+    cache.lend(1, () => (recalls += 1));
+    cache.resize(25);
+    expect(recalls).toBe(1);
+    cache.pin(0);
+    for (const key of [1, 1]) cache.get(key);
+    cache.resize(5);
+    expect([cache.get(0), cache.get(1)]).toEqual([0, 1]);
+    expect(() => cache.resize(0)).toThrow(/pinned=1/);
+    expect(() => cache.resize(1.5)).toThrow(/integer/);
+    expect(cache.stats()).toMatchObject({ bytes: 5, bytesMax: 5 });
+    cache.resize(50);
+    for (let key = 100; key < 200; key += 1) cache.set(key, key);
+    expect(cache.stats()).toMatchObject({ bytes: 50, bytesMax: 50 });
+  });
+
   it('does not take a look whether a block is there for a use of it', () => {
     const cache = blockCache<number>({ bytesMax: 20, weigh: () => 1 });
     cache.set(-1, 0);

@@ -55,46 +55,53 @@ describe('RowCache', () => {
     }
   });
 
-  it('gives what was put last for a key and its space, or nothing', () => {
-    const step = fc.record({
-      kind: fc.constantFrom('put', 'put', 'find', 'find', 'extend', 'remove'),
-      space: fc.nat(2),
-      key: fc.nat(60),
-      bytes: fc.oneof(fc.nat(40), fc.nat(400)),
-    });
-    fc.assert(
-      fc.property(fc.array(step, { maxLength: 400, size: 'max' }), fc.nat(20_000), (steps, bytesMax) => {
-        const cache = new RowCache({ bytesMax });
-        const model = new Map<string, Known>();
-        for (const [at, { kind, space, key: number, bytes }] of steps.entries()) {
-          const key = keyOf(number);
-          const name = `${space}/${number}`;
-          if (kind === 'put') {
-            const known = { since: at, until: at + 0.5, mark: at + 2 ** 31, value: valueOf(bytes, at) };
-            put(cache, space, key, known);
-            model.set(name, known);
-            continue;
-          }
-          const found = find(cache, space, key);
-          hashBytes(key, 0, key.length, hash);
-          if (found !== undefined) expect(cache.mayHold(hash.low, hash.high)).toBe(true);
-          if (kind === 'remove') {
-            expect(cache.remove(space, key, hash.low, hash.high)).toBe(found !== undefined);
-            expect(find(cache, space, key)).toBeUndefined();
-            model.delete(name);
-          }
-          if (found === undefined || kind === 'remove') continue;
-          expect(found).toEqual(model.get(name));
-          if (kind !== 'extend') continue;
-          cache.extend(at + 1000);
-          expect(find(cache, space, key)?.until).toBe(at + 1000);
-          model.set(name, { ...found, until: at + 1000 });
-        }
-        expect(cache.stats().bytes).toBeLessThanOrEqual(bytesMax);
-      }),
-      { numRuns: 300 },
-    );
+  it.each([0, 0.6, Number.NaN])('refuses rows of %d of its memory', (rowFraction) => {
+    expect(() => new RowCache({ bytesMax: 20_000, rowFraction })).toThrow(/rowFraction=/);
   });
+
+  it.each([1 / 64, 1 / 2])(
+    'gives what was put last for a key and its space, or nothing: rows up to %d',
+    (rowFraction) => {
+      const step = fc.record({
+        kind: fc.constantFrom('put', 'put', 'find', 'find', 'extend', 'remove'),
+        space: fc.nat(2),
+        key: fc.nat(60),
+        bytes: fc.oneof(fc.nat(40), fc.nat(400)),
+      });
+      fc.assert(
+        fc.property(fc.array(step, { maxLength: 400, size: 'max' }), fc.nat(20_000), (steps, bytesMax) => {
+          const cache = new RowCache({ bytesMax, rowFraction });
+          const model = new Map<string, Known>();
+          for (const [at, { kind, space, key: number, bytes }] of steps.entries()) {
+            const key = keyOf(number);
+            const name = `${space}/${number}`;
+            if (kind === 'put') {
+              const known = { since: at, until: at + 0.5, mark: at + 2 ** 31, value: valueOf(bytes, at) };
+              put(cache, space, key, known);
+              model.set(name, known);
+              continue;
+            }
+            const found = find(cache, space, key);
+            hashBytes(key, 0, key.length, hash);
+            if (found !== undefined) expect(cache.mayHold(hash.low, hash.high)).toBe(true);
+            if (kind === 'remove') {
+              expect(cache.remove(space, key, hash.low, hash.high)).toBe(found !== undefined);
+              expect(find(cache, space, key)).toBeUndefined();
+              model.delete(name);
+            }
+            if (found === undefined || kind === 'remove') continue;
+            expect(found).toEqual(model.get(name));
+            if (kind !== 'extend') continue;
+            cache.extend(at + 1000);
+            expect(find(cache, space, key)?.until).toBe(at + 1000);
+            model.set(name, { ...found, until: at + 1000 });
+          }
+          expect(cache.stats().bytes).toBeLessThanOrEqual(bytesMax);
+        }),
+        { numRuns: 300 },
+      );
+    },
+  );
 
   it('holds about as many rows as fit, and those that are asked for stay', () => {
     const cache = new RowCache({ bytesMax: 100_000 });

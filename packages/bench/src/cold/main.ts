@@ -14,6 +14,7 @@ import type { Figure, Section } from '../report/figure.ts';
 import { runBench } from '../report/run-bench.ts';
 import { median } from '../workload/statistics.ts';
 import { withTemporaryFolder } from '../workload/temporary-folder.ts';
+import { changingReads } from './changing-reads.ts';
 import { type Places, withPlaces } from './places.ts';
 
 const ROUND_SECONDS = 0.7;
@@ -48,8 +49,10 @@ await runBench({
           progress.begin(reading.title);
           sections.push({ title: reading.title, figures: await figuresOf(reading, places, rounds) });
         }
+        progress.begin('reads that change');
+        sections.push(...(await changingReads(places.folder, rows, seededRandom(seed + 1))));
         const about = [
-          `${rows.toLocaleString('en-US')} rows, all merged, of which memory holds a tenth; any of them is asked for. The places take turns in one process; medians of the rounds.`,
+          `${rows.toLocaleString('en-US')} rows, all merged, of which memory holds a tenth; any of them is asked for, but in the last two tables. The places take turns in one process; medians of the rounds.`,
           'The system has the folder and the cache on disk in memory. The bucket is the server of the test kit in another process, without TLS; it answers after 15 ms and brings 80 MB/s for each request.',
         ];
         return { about, sections };

@@ -46,7 +46,7 @@ const WRITTEN_FRACTION = 1 / 32;
 const ROW_OVERHEAD_BYTES = 64;
 const SAMPLED_PER_SHARE = 256;
 /** So many misses tell what one costs. */
-const MISSES_WEIGHED = 4096;
+const MISSES_WEIGHED_MAX = 4096;
 
 /** The commits on a family's part of a shard, along all states of its files. */
 interface Commits {
@@ -71,7 +71,7 @@ export class KnownRows implements RowShareholder {
   /** Of rows that are there, and small enough. */
   readonly curve: MissCurve;
   /** See {@link RowShareholder}. */
-  loadedFraction = 1;
+  loadedFraction = 0;
   readonly #tables: Tables;
   readonly #shareBytes: number;
   #rows: RowShares;
@@ -83,6 +83,7 @@ export class KnownRows implements RowShareholder {
   #nextChain = NO_CHAIN + 1;
   #hits = 0;
   #misses = 0;
+  #missesWeighed = 0;
   /** The files that were asked about last. */
   #files: FamilyFiles = NO_FILES;
   #state: Files = { chain: NO_CHAIN, newest: 0, commits: nothingTold() };
@@ -190,7 +191,8 @@ export class KnownRows implements RowShareholder {
     const weight = key.length + valueEnd - valueStart + ROW_OVERHEAD_BYTES;
     if (this.curve.samples(high ^ space, weight))
       this.curve.note(high ^ space, weight, this.#versionOf(files, mark, timestamp, time.asOf));
-    this.loadedFraction += ((wasLoaded ? 1 : 0) - this.loadedFraction) / MISSES_WEIGHED;
+    if (this.#missesWeighed < MISSES_WEIGHED_MAX) this.#missesWeighed += 1;
+    this.loadedFraction += ((wasLoaded ? 1 : 0) - this.loadedFraction) / this.#missesWeighed;
     const displaces = this.#rows.mayHold(low, high) ? !isPresent : this.#rows.isFull;
     // Misses of the past are told from those of the present.
     if (displaces && !this.#wasMissed(low, isPresent ? high : ~high)) return;
