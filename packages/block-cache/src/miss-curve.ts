@@ -7,7 +7,7 @@
  * A key is the likelier to be sampled the heavier its value is, so that memory and precision do not depend on weights.
  *
  * Invariants:
- * - Whether a key is sampled depends on nothing but itself and its weight.
+ * - Pauses aside, whether a key is sampled depends on nothing but itself and its weight.
  * - The cache of `n` steps has `n * keysPerStep` keys at most, and as many ghosts.
  */
 import { ClorthoError } from '@clortho/base';
@@ -25,6 +25,8 @@ export interface MissCurveOptions {
 
 /** See the module. */
 export class MissCurve {
+  /** While this is set no key is sampled, and a use costs next to nothing. */
+  isPaused = false;
   readonly #stepBytes: number;
   /** What a sampled key weighs at least. */
   readonly #keyBytes: number;
@@ -63,7 +65,7 @@ export class MissCurve {
 
   /** Tells whether {@link note} has any interest in a key. */
   samples(key: number, weight: number): boolean {
-    return hash(key) >>> 0 < weight * this.#hashesPerByte;
+    return !this.isPaused && hash(key) >>> 0 < weight * this.#hashesPerByte;
   }
 
   /** Hears of a use of a key, a safe integer, whose value has so many bytes. With another `version` than the last time it is a miss for every budget. */

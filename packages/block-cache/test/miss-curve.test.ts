@@ -26,10 +26,12 @@ describe('MissCurve', () => {
     expect(Math.abs(curve.valuesPerStep / 2000 - 1)).toBeLessThan(0.1);
   });
 
-  it('takes another version for a miss, and lets counts fade', () => {
+  it('takes another version for a miss, hears nothing in a pause, and lets counts fade', () => {
     const curve = exactCurve();
     expect(curve.valuesPerStep).toBe(0);
     for (const version of [1, 1, 2, 2]) curve.note(7, 5, version);
+    curve.isPaused = true;
+    curve.note(8, 5);
     expect(missesOf(curve)).toEqual([2, 2]);
     curve.fade(0.25);
     expect([...missesOf(curve), curve.valuesPerStep]).toEqual([0.5, 0.5, 2]);

@@ -82,10 +82,33 @@ it('scans take the memory back, however long rows have paid for it', async () =>
   expect(await requestsOf(pair.store, 8000, () => pair.scan())).toBe(0);
 });
 
+it('so do gets in the order of their keys, which rows would serve nearly as well', async () => {
+  await using pair = await newPair();
+  await requestsOf(pair.store, 15_000, () => pair.store.get(keyOf(scattered(pair.below(2400)))));
+  expect(await rowSharesOf(pair.store)).toBeGreaterThanOrEqual(6);
+  expect(await requestsOf(pair.store, 150_000, (at) => pair.store.get(keyOf(at % NEIGHBOURS)))).toBe(0);
+  expect(await rowSharesOf(pair.store)).toBeLessThanOrEqual(2);
+});
+
+it('neighbours that wait for one block count as one read', async () => {
+  await using pair = await newPair();
+  const group = (first: number) => pair.store.getMany(numbersBelow(20).map((at) => keyOf(first + at)));
+  const call = (at: number) => (at % 8 === 0 ? group(scattered(pair.below(90))) : pair.scan());
+  expect(await requestsOf(pair.store, 8000, call)).toBeLessThan(0.2);
+});
+
 it('scans keep what they make more of', async () => {
   await using pair = await newPair();
   await requestsOf(pair.store, 15_000, (at) => (at % 4 === 0 ? pair.get() : pair.scan()));
   expect(await requestsOf(pair.store, 1000, () => pair.scan())).toBeLessThan(0.01);
+});
+
+it('rows keep what they make more of, although all of the scans would fit', async () => {
+  await using pair = await newPair();
+  const call = (at: number) => (at % 10 === 0 ? pair.scan() : pair.get());
+  await requestsOf(pair.store, 10_000, call);
+  for (let round = 0; round < 15; round += 1)
+    expect(await requestsOf(pair.store, 1000, call)).toBeLessThan(0.12);
 });
 
 it('a few blocks that are scanned very often do not keep rows from the rest', async () => {

@@ -24,6 +24,7 @@ import type { OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { ReducedRows } from '../commit/reduce.ts';
 import { curveOfShares, type RowShareholder } from '../view/cache-balance.ts';
+import { MissCosts } from '../view/miss-costs.ts';
 import { editsSince, type StoreView } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
 import { holdsKey } from './file-bounds.ts';
@@ -45,8 +46,6 @@ const WRITTEN_FRACTION = 1 / 32;
 /** What a row takes of a cache beside its key and value, about. */
 const ROW_OVERHEAD_BYTES = 64;
 const SAMPLED_PER_SHARE = 256;
-/** So many misses tell what one costs. */
-const MISSES_WEIGHED_MAX = 4096;
 
 /** The commits on a family's part of a shard, along all states of its files. */
 interface Commits {
@@ -70,8 +69,8 @@ interface Files {
 export class KnownRows implements RowShareholder {
   /** Of rows that are there, and small enough. */
   readonly curve: MissCurve;
-  /** See {@link RowShareholder}. */
-  loadedFraction = 0;
+  /** Of the same rows. */
+  readonly costs: MissCosts = new MissCosts();
   readonly #tables: Tables;
   readonly #shareBytes: number;
   #rows: RowShares;
@@ -83,7 +82,6 @@ export class KnownRows implements RowShareholder {
   #nextChain = NO_CHAIN + 1;
   #hits = 0;
   #misses = 0;
-  #missesWeighed = 0;
   /** The files that were asked about last. */
   #files: FamilyFiles = NO_FILES;
   #state: Files = { chain: NO_CHAIN, newest: 0, commits: nothingTold() };
@@ -147,9 +145,7 @@ export class KnownRows implements RowShareholder {
     }
     this.#hits += 1;
     if (rows.valueEnd < rows.valueStart) return null;
-    const weight = key.length + rows.valueEnd - rows.valueStart + ROW_OVERHEAD_BYTES;
-    if (this.curve.samples(hash.high ^ space, weight))
-      this.curve.note(hash.high ^ space, weight, this.#versionOf(files, rows.mark, rows.since, rows.until));
+    if (!this.curve.isPaused) this.#sampleHit(rows, files, hash.high ^ space, key);
     return valueOfWords(rows.words, rows.valueStart, rows.valueEnd);
   }
 
@@ -191,8 +187,7 @@ export class KnownRows implements RowShareholder {
     const weight = key.length + valueEnd - valueStart + ROW_OVERHEAD_BYTES;
     if (this.curve.samples(high ^ space, weight))
       this.curve.note(high ^ space, weight, this.#versionOf(files, mark, timestamp, time.asOf));
-    if (this.#missesWeighed < MISSES_WEIGHED_MAX) this.#missesWeighed += 1;
-    this.loadedFraction += ((wasLoaded ? 1 : 0) - this.loadedFraction) / this.#missesWeighed;
+    this.costs.note(found, wasLoaded);
     const displaces = this.#rows.mayHold(low, high) ? !isPresent : this.#rows.isFull;
     // Misses of the past are told from those of the present.
     if (displaces && !this.#wasMissed(low, isPresent ? high : ~high)) return;
@@ -263,6 +258,12 @@ export class KnownRows implements RowShareholder {
     // Of a shard that was split, no state is the newest any more.
     for (const { files } of states.values())
       for (const last of files.values()) this.#stateOf(last).commits.last = NEVER;
+  }
+
+  #sampleHit(rows: RowCache, files: FamilyFiles, id: number, key: Uint8Array): void {
+    const weight = key.length + rows.valueEnd - rows.valueStart + ROW_OVERHEAD_BYTES;
+    if (this.curve.samples(id, weight))
+      this.curve.note(id, weight, this.#versionOf(files, rows.mark, rows.since, rows.until));
   }
 
   /** Returns a number that is the same for two reads of a key if the row of the first, had it been kept, would answer the second. */

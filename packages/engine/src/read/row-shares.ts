@@ -68,11 +68,7 @@ export class RowShares {
   /** Returns the cache that has the row of a key, and shows it. */
   find(space: number, key: Uint8Array, low: number, high: number): RowCache | undefined {
     if (this.#first.find(space, key, low, high)) return this.#first;
-    for (let share = 1; share < this.count; share += 1) {
-      const cache = this.#cacheOf(share, high);
-      if (cache?.find(space, key, low, high) === true) return cache;
-    }
-    return undefined;
+    return this.#others.length === 0 ? undefined : this.#findInOthers(space, key, low, high);
   }
 
   /** See {@link RowCache.mayHold}. */
@@ -96,6 +92,14 @@ export class RowShares {
     this.remove(space, key, low, high, share + 1);
     if (share > 0) this.#insertedIntoOthers += 1;
     return this.#cacheOf(share, high) ?? this.#newPiece(this.#others[share - 1] as Share, high);
+  }
+
+  #findInOthers(space: number, key: Uint8Array, low: number, high: number): RowCache | undefined {
+    for (let share = 1; share < this.count; share += 1) {
+      const cache = this.#cacheOf(share, high);
+      if (cache?.find(space, key, low, high) === true) return cache;
+    }
+    return undefined;
   }
 
   /** Returns the first share that may hold a key, or else the first with room, or else any. */

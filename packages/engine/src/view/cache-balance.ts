@@ -9,16 +9,17 @@
  *
  * Invariants:
  * - Each cache has a share at least, and together they have {@link SHARES}.
- * - Rows gain a share only while both caches are full.
+ * - Rows gain one share at a time, and only while both caches are full; blocks, which are soon read again, any number.
  */
 import { MissCurve } from '@clortho/block-cache';
+import type { MissCosts } from './miss-costs.ts';
 
 /** Into so many shares the memory is divided. */
 export const SHARES = 8;
 
 /** After so many reads of files it is looked whether a share should move. */
 const READS_PER_LOOK = 32;
-/** So many misses are remembered for each row that fits into a share: to fill it takes one each. */
+/** So many reads are remembered for each row that fits into a share: to fill it takes one each. */
 const REMEMBERED = 4;
 /** A move would have saved so many reads for each such row, … */
 const SAVED_MIN = 1 / 16;
@@ -36,8 +37,7 @@ export interface Shareholder {
 
 /** That of rows. */
 export interface RowShareholder extends Shareholder {
-  /** For how many of the rows that were missed lately something had to be read, from 0 to 1. */
-  readonly loadedFraction: number;
+  readonly costs: MissCosts;
 }
 
 /** Returns the bytes of a share of the memory for both caches. */
@@ -45,9 +45,11 @@ export function shareOf(cacheBytes: number): number {
   return Math.floor(cacheBytes / SHARES);
 }
 
-/** Returns the curve of a cache whose shares have so many bytes, and are told by so many keys. */
+/** Returns the curve of a cache whose shares have so many bytes, and are told by so many keys. It is paused until memory is short. */
 export function curveOfShares(shareBytes: number, keysPerStep: number): MissCurve {
-  return new MissCurve({ stepBytes: Math.max(1, shareBytes), steps: SHARES - 1, keysPerStep });
+  const curve = new MissCurve({ stepBytes: Math.max(1, shareBytes), steps: SHARES - 1, keysPerStep });
+  curve.isPaused = true;
+  return curve;
 }
 
 /** See the module. */
@@ -70,35 +72,51 @@ export class CacheBalance {
   }
 
   #look(): void {
-    const [rows, blocks] = [this.#rows, this.#blocks];
+    const [rows, blocks, now] = [this.#rows, this.#blocks, this.#rowShares];
+    for (const { curve } of [rows, blocks]) curve.isPaused = now === 1 && !blocks.isFull;
     const rowsPerShare = rows.curve.valuesPerStep;
     if (rowsPerShare === 0) return;
-    const kept = (REMEMBERED * rowsPerShare) / (rows.curve.missesAt(1) + blocks.curve.missesAt(1));
-    if (kept < 1) for (const { curve } of [rows, blocks]) curve.fade(kept);
-    const move = Math.sign(this.#bestShares(SAVED_MIN * rowsPerShare) - this.#rowShares);
-    if (move === 0 || (move > 0 && !(rows.isFull && blocks.isFull))) return;
-    this.#rowShares += move;
+    this.#fadeTo(REMEMBERED * rowsPerShare);
+    const best = this.#bestShares(SAVED_MIN * rowsPerShare);
+    this.#rowShares = Math.min(best, rows.isFull && blocks.isFull ? now + 1 : now);
+    if (this.#rowShares === now) return;
     rows.resize(this.#rowShares);
     blocks.resize(SHARES - this.#rowShares);
   }
 
+  /** Lets all counts fade alike, to so many reads of caches that had a share each. */
+  #fadeTo(reads: number): void {
+    const { curve, costs } = this.#rows;
+    const factor = reads / (costs.readsPerMiss * curve.missesAt(1) + this.#blocks.curve.missesAt(1));
+    if (factor >= 1) return;
+    curve.fade(factor);
+    this.#blocks.curve.fade(factor);
+    costs.reads *= factor;
+  }
+
   /** Returns how many shares the rows should have. All numbers are tried: one share more may save nothing, and two everything. */
   #bestShares(savedMin: number): number {
-    const [rows, blocks, now] = [this.#rows, this.#blocks, this.#rowShares];
-    let best = now;
+    let best = this.#rowShares;
     let most = savedMin;
     for (let shares = 1; shares < SHARES; shares += 1) {
-      const saved =
-        rows.loadedFraction * savedBy(rows.curve, now, shares) +
-        savedBy(blocks.curve, SHARES - now, SHARES - shares);
+      const saved = this.#savedWith(shares);
       if (saved > most) [best, most] = [shares, saved];
     }
     return best;
   }
+
+  /** Returns how many reads would have been saved if the rows had had so many shares. */
+  #savedWith(shares: number): number {
+    const { curve, costs } = this.#rows;
+    const blocksNow = this.#blocks.curve.missesAt(SHARES - this.#rowShares);
+    const blocksThen = this.#blocks.curve.missesAt(SHARES - shares);
+    // Where fewer blocks would be read in all than are read for rows now, it would cost less to miss a row.
+    const cheaper = Math.min(1, (blocksThen + 1) / (Math.min(costs.reads, blocksNow) + 1));
+    const rowsSaved = curve.missesAt(this.#rowShares) - curve.missesAt(shares);
+    return withMargin(cheaper * costs.readsPerMiss * rowsSaved) + withMargin(blocksNow - blocksThen);
+  }
 }
 
-/** Returns how many fewer misses a cache has with other shares; where they are more, with the margin. */
-function savedBy(curve: MissCurve, from: number, to: number): number {
-  const saved = curve.missesAt(from) - curve.missesAt(to);
+function withMargin(saved: number): number {
   return saved < 0 ? MARGIN * saved : saved;
 }

@@ -34,7 +34,7 @@ const AT_ONCE_FRACTION = 1 / 2;
 /** Fewer files are not searched for strays. */
 const SWEPT_FILES_MIN = 1024;
 /** Blocks have neighbouring keys, of which a few are an even sample. */
-const SAMPLED_PER_SHARE = 32;
+const SAMPLED_PER_SHARE = 16;
 
 /** What tables need from the store. */
 export interface TablesContext {
