@@ -151,10 +151,13 @@ export class RowCache {
     return true;
   }
 
-  /** Says of the row that was found last that it is the truth up to `until`. */
-  extend(until: number): void {
-    if (this.#found >= 0) this.#doubles[(this.#found >>> 3) + 1] = until;
+  /** Says of the row that was found last that it is the truth up to `until`, and may give it another mark. */
+  extend(until: number, mark: number = this.mark): void {
     this.until = until;
+    this.mark = mark;
+    if (this.#found < 0) return;
+    this.#doubles[(this.#found >>> 3) + 1] = until;
+    this.#words[(this.#found >>> 2) + MARK] = mark;
   }
 
   /**

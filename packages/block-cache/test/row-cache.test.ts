@@ -92,9 +92,10 @@ describe('RowCache', () => {
             if (found === undefined || kind === 'remove') continue;
             expect(found).toEqual(model.get(name));
             if (kind !== 'extend') continue;
-            cache.extend(at + 1000);
+            const mark = at % 2 === 0 ? at : undefined;
+            cache.extend(at + 1000, mark);
             expect(find(cache, space, key)?.until).toBe(at + 1000);
-            model.set(name, { ...found, until: at + 1000 });
+            model.set(name, { ...found, until: at + 1000, mark: mark ?? found.mark });
           }
           expect(cache.stats().bytes).toBeLessThanOrEqual(bytesMax);
         }),

@@ -72,6 +72,7 @@ import type { FamilyOptions, OpenOptions } from './options.ts';
 import { KnownFolds } from './read/known-folds.ts';
 import { KnownGaps } from './read/known-gaps.ts';
 import { KnownRows } from './read/known-rows.ts';
+import { PointReads } from './read/point-reads.ts';
 import { isLive, NO_OPTIONS, Reader, type ReaderContext, readerAt } from './read/reader.ts';
 import type { NOT_RESIDENT } from './read/run-lookup.ts';
 import type { ReadCheck, Scan } from './read/scan.ts';
@@ -195,10 +196,11 @@ export class Store {
     this.#held = new HeldReader(manifest.registers, this.#clock);
     this.#times = new TimeCloser(manifest, keeper, options.readOnly === true, this.#stop.signal);
     this.#session = this.#newSession();
+    const folds = new KnownFolds(cacheBytes * FOLD_FRACTION);
     this.#readerContext = {
       tables: this.#tables,
-      known: this.#known,
-      folds: new KnownFolds(cacheBytes * FOLD_FRACTION),
+      points: new PointReads({ tables: this.#tables, known: this.#known, folds, turns }),
+      folds,
       gaps: new KnownGaps(cacheBytes * GAP_FRACTION, blockBytes),
       turns,
       clock: this.#clock,
@@ -241,12 +243,13 @@ export class Store {
       store: record.id,
       workingSince: () => this.#compactor.workingSince,
     });
-    keeper.onChange((before, after) => {
+    const follow = (before: StoreView, after: StoreView): void => {
       this.#followFamilies(before, after);
-      forgetDropped(this.#tables, before, after);
-      this.#known.follow(before, after);
-    });
-    this.#followFamilies({ map: keeper.view.map, shards: [] }, keeper.view);
+      this.#known.lineages.follow(before, after);
+    };
+    keeper.onChange(follow);
+    keeper.onChange((before, after) => forgetDropped(this.#tables, before, after));
+    follow({ map: keeper.view.map, shards: [] }, keeper.view);
     this.#startBackground();
   }
 

@@ -26,6 +26,7 @@ async function newPair() {
     compaction: 'manual',
     time: 'external',
     refreshMs: 1e9,
+    families: { default: { merge: 'append' } },
     tuning: { threads: 0, blockBytes: 8192 },
   };
   const other = await open('memory:', options);
@@ -76,6 +77,12 @@ it.each<ReadOptions>([{}, { asOf: 1 }, { atLeast: 'latest' }])(
   },
 );
 
+it('so do those of a past that moves on', async () => {
+  await using pair = await newPair();
+  await pair.store.write(putsOf([0, ROWS - 1]), { timestamp: 1e6 });
+  expect(await requestsOf(pair.store, 10_000, (at) => pair.get({ asOf: 1 + at }))).toBeLessThan(0.05);
+});
+
 it('scans take the memory back, however long rows have paid for it', async () => {
   await using pair = await newPair();
   await requestsOf(pair.store, 60_000, () => pair.get());
@@ -90,8 +97,11 @@ it('so do gets in the order of their keys, which rows would serve nearly as well
   expect(await rowSharesOf(pair.store)).toBeLessThanOrEqual(2);
 });
 
-it('neighbours that wait for one block count as one read', async () => {
+it.each(['puts', 'operands'])('neighbours that wait for one block count as one read: %s', async (kind) => {
   await using pair = await newPair();
+  const rows = numbersBelow(90 * 20).map((at) => scattered(at % 90) + Math.floor(at / 90));
+  const operands = rows.map((row) => ({ type: 'merge' as const, key: keyOf(row), value: '+' }));
+  if (kind === 'operands') await pair.store.write(operands, { timestamp: 2 });
   const group = (first: number) => pair.store.getMany(numbersBelow(20).map((at) => keyOf(first + at)));
   const call = (at: number) => (at % 8 === 0 ? group(scattered(pair.below(90))) : pair.scan());
   expect(await requestsOf(pair.store, 8000, call)).toBeLessThan(0.2);
@@ -132,9 +142,10 @@ it('nor do rows that cached blocks have, beside scans that miss', async () => {
   expect(await rowSharesOf(pair.store)).toBe(1);
 });
 
-it('nor rows of a past that moves on', async () => {
+it('nor rows of a past that moves on, where what came later is in base', async () => {
   await using pair = await newPair();
-  await pair.store.put('later', '', { timestamp: 1e6 });
+  await pair.store.write(putsOf([0, ROWS - 1]), { timestamp: 1e6 });
+  await pair.store.compact();
   await requestsOf(pair.store, 5000, (at) => pair.get({ asOf: 1 + at }));
   expect(await rowSharesOf(pair.store)).toBe(1);
 });

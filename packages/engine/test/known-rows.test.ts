@@ -3,7 +3,7 @@ import type { Edit, FileEntry, Tier } from '@clortho/manifest';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
-import { keepsRuns } from '../src/read/known-rows.ts';
+import { keepsRuns } from '../src/read/lineages.ts';
 import { text } from './support/answers.ts';
 import { type Gate, hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
@@ -290,14 +290,11 @@ describe('what is known of rows', () => {
     }
   });
 
-  it('is nothing of families whose rows end by themselves, nor without a budget', async () => {
-    const families: OpenOptions['families'] = { fleeting: { ttlMs: 1000 }, events: { kind: 'log' } };
-    const store = await open('memory:', { ...quiet, families });
-    for (const name of ['fleeting', 'events']) {
-      const family = store.family(name);
-      await family.put('k', 'a', { timestamp: name === 'events' ? 2 : 1 });
-      expect(await hitsWhile(store, async () => [await family.get('k'), await family.get('k')])).toBe(0);
-    }
+  it('is nothing of logs, nor without a budget', async () => {
+    const store = await open('memory:', { ...quiet, families: { events: { kind: 'log' } } });
+    const family = store.family('events');
+    await family.put('k', 'a', { timestamp: 1 });
+    expect(await hitsWhile(store, async () => [await family.get('k'), await family.get('k')])).toBe(0);
     await store.close();
     const none = await open('memory:', { ...quiet, cacheBytes: 0 });
     await none.put('k', 'a', { timestamp: 1 });

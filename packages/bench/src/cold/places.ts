@@ -38,7 +38,7 @@ export async function withPlaces<T>(
     const url = `file:${join(directory, 'store')}`;
     await load(url, {}, rows, seed);
     await load('memory:', inBucket, rows, seed);
-    const small = { readOnly: true, cacheBytes: Math.ceil(CACHED_SHARE * rows * USER_BYTES) };
+    const small = { readOnly: true, cacheBytes: cacheBytesFor(rows) };
     const bytesMax = Math.max(DISK_BYTES_MIN, DISK_SHARE * rows * USER_BYTES);
     const diskCache = { directory: join(directory, 'cache'), bytesMax };
     await using folder = await open(url, small);
@@ -53,7 +53,13 @@ export async function withPlaces<T>(
   }
 }
 
-async function load(url: string, options: OpenOptions, rows: number, seed: number): Promise<void> {
+/** Returns the memory for a store of so many rows. */
+export function cacheBytesFor(rows: number): number {
+  return Math.ceil(CACHED_SHARE * rows * USER_BYTES);
+}
+
+/** Makes a store of so many rows, all merged. */
+export async function load(url: string, options: OpenOptions, rows: number, seed: number): Promise<void> {
   await using store = await open(url, options);
   await writeRows(driverOf(store), rowsheet(rows, 'bytes', seed), LOAD_IN_FLIGHT);
   await store.compact();

@@ -2,6 +2,7 @@
 import type { Mutant } from '../commit/mutants/mutant.ts';
 
 const KNOWN_ROWS = 'engine/dist/read/known-rows.js';
+const LINEAGES = 'engine/dist/read/lineages.js';
 const RUNS_MAX = 400;
 
 /** Seeds in which mutants show: between them, all of them. */
@@ -63,12 +64,25 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
     'timestamp === undefined && state.head.upper <= settled',
     'timestamp === undefined',
   ),
-  mutant('a row is known before it was written', KNOWN_ROWS, 'asOf < rows.since ||', ''),
+  mutant('a row is known before it was written', KNOWN_ROWS, '|| asOf < rows.since', ''),
   mutant(
     'the commits of others leave known rows as they are',
-    KNOWN_ROWS,
-    'if (newest > commits.last)',
+    LINEAGES,
+    'if (committed > commits.toldUpTo)',
     'if (false)',
+  ),
+  mutant('a known row does not expire', KNOWN_ROWS, 'if (mayExpire(family) &&', 'if (false &&'),
+  mutant(
+    'nothing was merged into a new file of Current',
+    LINEAGES,
+    'byFile[at] ?? mergedUpTo',
+    'byFile[at] ?? 0',
+  ),
+  mutant(
+    'a lookup has passed the file that it waits for',
+    'engine/dist/read/lookup.js',
+    'this.#next - 1',
+    'this.#next',
   ),
   mutant(
     'a gap holds before it was found',

@@ -61,6 +61,7 @@ import type { Condition } from './condition.ts';
 import { type EncodedRows, RowEncoder } from './encode-rows.ts';
 import type { HeadRoom } from './head-room.ts';
 import { type RowPlace, type RowSet, reduceBatches } from './reduce.ts';
+import { tellReaders } from './tell-readers.ts';
 
 /** What a batch asks of its commit. */
 export interface CommitRequest {
@@ -167,7 +168,9 @@ export class Committer {
     this.#random = context.manifest.random;
     this.#pace = new Pace(this.#clock, 1);
     this.#answers = new Answers(this.#clock);
-    this.#encoder = new RowEncoder(this.#clock, this.#random, context.blockBytes);
+    this.#encoder = new RowEncoder(this.#clock, this.#random, context.blockBytes, (rows) =>
+      context.known.wants(rows),
+    );
     this.#room = budget(context.queueBytes);
     shared(this.#abandoned.signal); // Every upload listens to it.
   }
@@ -531,6 +534,7 @@ export class Committer {
     if (prepared === undefined) return undefined;
     if (group.length === 1) throwIfAborted(group[0]?.signal);
     if (this.#abandoned.signal.aborted) throw notCommitted();
+    const states = prepared.map(({ next }) => next);
     this.#inSwap = group;
     try {
       if ((await swapHeads(manifest, prepared)) === 'lost') return undefined;
@@ -538,33 +542,20 @@ export class Committer {
       await Promise.all(
         uploads.map(({ file, entry }) => tables.adopt(fileWith(entry, { run: timestamp }), file.bytes)),
       );
+      // No `await` unless it is due: until the commit is seen, what it has replaced is not known.
+      const pace = new Pace(manifest.clock, 1);
+      for (const { file } of uploads)
+        for (const _ of tellReaders(this.#context, file, timestamp, states))
+          if (pace.isDue()) await pace.pause();
     } finally {
       this.#inSwap = [];
     }
-    const states = prepared.map(({ next }) => next);
-    this.#tellReaders(uploads, timestamp, states);
     keeper.publish(states);
     for (const { entry } of uploads) this.#committedBytes += entry.bytes;
     heads.note(uploads.map(({ entry }) => entry));
     this.#lastTimestamp = Math.max(this.#lastTimestamp, timestamp);
     const versions = prepared.map(({ shard, next }) => [shard, next.head.version] as const);
     return resultOf(timestamp, Object.fromEntries(versions));
-  }
-
-  /**
-   * Tells those who know rows that were read what is written here, right before it is seen. Where a refresh was faster, it was seen, and
-   * what came after it may be, too: they know that they were not told.
-   */
-  #tellReaders(uploads: readonly Upload[], timestamp: number, states: readonly ShardState[]): void {
-    const { keeper, known } = this.#context;
-    for (const { file } of uploads) {
-      const { shard, family } = file.place;
-      const before = stateOfShard(keeper.view, shard);
-      const after = states.find(({ head }) => head.shard === shard);
-      if (before === undefined || after === undefined || before.head.version >= after.head.version) continue;
-      const files = before.files.get(family.record.number);
-      if (files !== undefined && file.rows !== undefined) known.tell(files, family, file.rows, timestamp);
-    }
   }
 
   /** Returns the next heads, or `undefined` if the view is too old for that. */

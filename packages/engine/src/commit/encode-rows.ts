@@ -9,8 +9,6 @@ import type { ReducedRows, RowPlace, RowSet } from './reduce.ts';
 /** Memory for less is not worth keeping, for more too much to keep. */
 const SPARE_BYTES_MIN = 64 * 1024;
 const SPARE_BYTES_MAX = 2 * 1024 * 1024;
-/** The rows of larger files are let go of once they are encoded. */
-const HELD_ROWS_MAX = 1024;
 /** What a file has beside the bytes of its rows, at most, if they do not shrink: for each row, and for all. */
 const BYTES_PER_ROW = 24;
 const BYTES_PER_FILE = 4096;
@@ -24,7 +22,7 @@ const BYTES_PER_LOOK = 256 * 1024;
 export interface EncodedRows {
   readonly place: RowPlace;
   readonly bytes: Uint8Array;
-  /** What is in it, if it is small and no range delete is. */
+  /** What is in it, if that is wanted and no range delete is. */
   readonly rows: ReducedRows | undefined;
   /** Returns the entry of the file under an object id; its timestamps come with the commit. */
   entry(id: string): FileEntry;
@@ -35,11 +33,13 @@ export class RowEncoder {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #blockBytes: number;
+  readonly #areWanted: (rows: number) => boolean;
   /** For files in the making. */
   readonly #spare = new SparePieces();
 
-  /** `random` salts the files. */
-  constructor(clock: Clock, random: Random, blockBytes: number) {
+  /** `random` salts the files. Rows are let go of once they are encoded, unless so many `areWanted`. */
+  constructor(clock: Clock, random: Random, blockBytes: number, areWanted: (rows: number) => boolean) {
+    this.#areWanted = areWanted;
     this.#clock = clock;
     this.#random = random;
     this.#blockBytes = blockBytes;
@@ -106,7 +106,10 @@ export class RowEncoder {
     return {
       place: { shard, family },
       bytes: await inOnePiece(writer.take(), spare, this.#clock),
-      rows: rows.order.length <= HELD_ROWS_MAX && rangeDeletes.length === 0 ? rows : undefined,
+      rows:
+        rangeDeletes.length === 0 && family.record.kind === 'kv' && this.#areWanted(rows.order.length)
+          ? rows
+          : undefined,
       entry: (id) => fileEntryOf(summary, { id, ...tree }),
     };
   }

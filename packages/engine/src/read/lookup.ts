@@ -9,6 +9,7 @@
  * Invariants:
  * - A read at or above every commit of the shard never looks at History.
  * - A file is opened only if its key range and its times allow the key, and read only if its filter does.
+ * - Nothing is loaded for a row that is known, once the files that are newer have been passed.
  * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
  */
 import { EMPTY_BYTES, equalSlices, type Hash64, hashBytes, partitionPoint } from '@clortho/base';
@@ -21,8 +22,10 @@ import { EarlySeeks } from './early-seeks.ts';
 import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
 import { byLastEnd } from './history-order.ts';
 import type { KnownFolds } from './known-folds.ts';
+import type { KnownRow, KnownRows } from './known-rows.ts';
 import { rangeDeletesOf } from './range-deletes.ts';
 import { expiredFloor, isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
+import { valueOfWords } from './value-of.ts';
 
 /** What a lookup reads. */
 export class LookupTarget {
@@ -31,6 +34,8 @@ export class LookupTarget {
   readonly family: Family;
   readonly files: FamilyFiles;
   readonly time: ReadTime;
+  /** They are asked before a load, and told what was found. */
+  readonly known: KnownRows | undefined;
 
   /** See the fields. */
   constructor(
@@ -38,12 +43,14 @@ export class LookupTarget {
     family: Family,
     files: FamilyFiles,
     time: ReadTime,
+    known?: KnownRows,
   ) {
     this.tables = store.tables;
     this.folds = store.folds;
     this.family = family;
     this.files = files;
     this.time = time;
+    this.known = known;
   }
 }
 
@@ -76,6 +83,10 @@ export class Lookup {
   #cursor: SstCursor | undefined;
   #step: Step = END;
   #early: EarlySeeks | undefined;
+  /** What the known rows have answered; `null` is that there is no row. */
+  #recalled: Resolved | null | undefined;
+  /** How many blocks were read for it. */
+  #reads = 0;
 
   /** The file that the last step was blocked on, … */
   get file(): FileEntry | undefined {
@@ -118,12 +129,13 @@ export class Lookup {
     this.#sorted = false;
     this.#tiersLeft = 2;
     this.#asked = 0;
+    this.#reads = 0;
   }
 
   /** Goes on until the versions are complete (ROW if there are any, else END) or a load is needed (BLOCKED). */
   step(): Step {
     for (;;) {
-      if (this.#cursor !== undefined && this.#readVersions(this.#cursor) === BLOCKED) return BLOCKED;
+      if (this.#cursor !== undefined && this.#readVersions(this.#cursor) === BLOCKED) return this.#recall();
       if (this.#isSettled()) return ROW;
       const file = this.#opening ?? this.#nextFile();
       if (file === undefined) return this.#group.length > 0 ? ROW : END;
@@ -131,7 +143,7 @@ export class Lookup {
       const sst = this.#opened ?? this.#open().tables.get(file);
       if (sst === undefined) {
         this.#opening = file;
-        return BLOCKED;
+        return this.#recall();
       }
       this.#opening = undefined;
       this.#opened = undefined;
@@ -155,6 +167,7 @@ export class Lookup {
         this.#early?.join(cursor, signal) ?? (isAlone ? cursor.loadKey(signal) : cursor.load(signal));
       this.#seekAhead(signal);
       this.#step = await loading;
+      this.#reads += this.#target?.known?.costs.readsOf(cursor.block) ?? 0;
     }
   }
 
@@ -162,12 +175,11 @@ export class Lookup {
    * Returns what the key resolves to, BLOCKED if range deletes must be loaded first, or `undefined` if it is absent.
    */
   resolve(): Resolved | undefined | typeof BLOCKED {
-    const { tables, folds, family, files, time } = this.#open();
-    if (this.#group.length === 0) return undefined;
-    const rangeDeletes = rangeDeletesOf(tables, files.delta);
-    if (rangeDeletes === BLOCKED) return BLOCKED;
-    const resolved = resolveAt(this.#group, time.asOf, family.rulesWith(rangeDeletes), time.expiryAt);
-    if (resolved?.owned) folds.note(family, this.#key, this.#hash, resolved, this.#group.length);
+    if (this.#recalled !== undefined) return this.#recalled ?? undefined;
+    const target = this.#open();
+    const resolved = this.#group.length === 0 ? undefined : this.#resolveVersions(target);
+    if (resolved === undefined) target.known?.noteAbsent(target, this.#key, this.#hash);
+    else if (resolved !== BLOCKED) target.known?.note(target, this.#key, this.#hash, resolved, this.#reads);
     return resolved;
   }
 
@@ -177,6 +189,7 @@ export class Lookup {
     this.#cursor = undefined;
     this.#early?.end();
     this.#early = undefined;
+    this.#recalled = undefined;
     this.#file = undefined;
     this.#opening = undefined;
     this.#opened = undefined;
@@ -189,6 +202,31 @@ export class Lookup {
   #open(): LookupTarget {
     if (this.#target === undefined) throw new TypeError('a lookup is started before it steps');
     return this.#target;
+  }
+
+  #resolveVersions({
+    tables,
+    folds,
+    family,
+    files,
+    time,
+  }: LookupTarget): Resolved | undefined | typeof BLOCKED {
+    const rangeDeletes = rangeDeletesOf(tables, files.delta);
+    if (rangeDeletes === BLOCKED) return BLOCKED;
+    const resolved = resolveAt(this.#group, time.asOf, family.rulesWith(rangeDeletes), time.expiryAt);
+    if (resolved?.owned) folds.note(family, this.#key, this.#hash, resolved, this.#group.length);
+    return resolved;
+  }
+
+  /** Returns BLOCKED, unless the known rows can answer in place of the files that are left. */
+  #recall(): Step {
+    const target = this.#open();
+    if (this.#group.length > 0) return BLOCKED;
+    const passed = this.#tiersLeft === 2 ? this.#next - 1 : target.files.delta.length;
+    const row = target.known?.recall(target, this.#key, this.#hash, passed);
+    if (row === undefined) return BLOCKED;
+    this.#recalled = row && copyOf(row);
+    return row === null ? END : ROW;
   }
 
   /** Has the next files of the tier opened: a key that was in none of so many is not likely to be in the next one. */
@@ -295,4 +333,9 @@ export class Lookup {
       return false;
     return file.maxTimestamp > this.#floor && holdsKey(file, this.#key);
   }
+}
+
+function copyOf({ since, words, valueStart, valueEnd }: KnownRow): Resolved {
+  const valueBytes = valueOfWords(words, valueStart, valueEnd);
+  return { timestamp: since, valueBytes, valueStart: 0, valueEnd: valueBytes.length, owned: true };
 }

@@ -7,7 +7,7 @@
  * file or a block that has to be loaded) is left to `lookup.ts`.
  *
  * Invariants:
- * - Where it decides, it decides as `lookup.ts` does for the newest state of a family whose rows do not end by themselves.
+ * - Where it decides, it decides as `lookup.ts` does for the newest state, but that its row may have expired.
  */
 import type { Hash64 } from '@clortho/base';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
@@ -35,6 +35,7 @@ export class PlainLookup {
   /** The runs that were looked at last. */
   #delta: readonly FileEntry[] = [];
   #oldest: number = NEVER;
+  #judgedUpTo: number = NEVER;
 
   /** Looks into the files that are open in `tables`. */
   constructor(tables: Tables) {
@@ -43,9 +44,16 @@ export class PlainLookup {
 
   /**
    * Returns ROW or INDEXED if the key has a value, END if it has none, BLOCKED if that cannot be told here. `hash` is that of the key, and
-   * above `writtenUpTo` nobody has written it.
+   * above `writtenUpTo` nobody has written it. A row up to `judgedUpTo` is wanted with its timestamp, which the index does not have.
    */
-  find({ delta, current }: FamilyFiles, key: Uint8Array, hash: Hash64, writtenUpTo: number): Outcome {
+  find(
+    { delta, current }: FamilyFiles,
+    key: Uint8Array,
+    hash: Hash64,
+    writtenUpTo: number,
+    judgedUpTo: number,
+  ): Outcome {
+    this.#judgedUpTo = judgedUpTo;
     let step = writtenUpTo < this.#oldestOf(delta) ? END : this.#findInDelta(delta, key, hash, writtenUpTo);
     if (step === END) step = this.#findInCurrent(current, key, hash);
     return step === ROW && this.found.kind !== PUT ? END : step;
@@ -92,7 +100,7 @@ export class PlainLookup {
 
   #findIn(file: FileEntry, key: Uint8Array, hash: Hash64, isExpected: boolean): Outcome {
     const { index } = this.#tables;
-    const isIndexed = isWorthIndexing(file);
+    const isIndexed = isWorthIndexing(file) && file.minTimestamp > this.#judgedUpTo;
     if (isIndexed && index.find(file.id, key, hash)) return INDEXED;
     const sst = this.#tables.get(file);
     if (sst === undefined) return BLOCKED;

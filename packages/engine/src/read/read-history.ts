@@ -44,7 +44,7 @@ export interface HistorySpan {
 
 /** Yields the versions of `key`, newest first; each value is made when it is asked for. `turn` is asked between files, where they are many. */
 export async function* readHistory(
-  target: Omit<LookupTarget, 'folds'>,
+  target: Omit<LookupTarget, 'folds' | 'known'>,
   key: Uint8Array,
   span: HistorySpan,
   turn: Turn | undefined,

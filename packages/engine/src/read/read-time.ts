@@ -1,5 +1,5 @@
 /** The times of one read on one shard. */
-import type { VersionRules } from '@clortho/compaction';
+import { filteredAt, isExpired, type Resolved, type VersionRules } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 
@@ -41,4 +41,21 @@ export function expiredUpTo({ ttlMicros }: VersionRules, { expiryAt }: ReadTime)
 /** Returns up to which timestamp no version counts for that reason. Where there are operands all do: one may have been applied in time. */
 export function expiredFloor({ record }: Family, { expiryAt }: ReadTime): number {
   return record.ttlMs === 0 || record.merge !== undefined ? NO_FLOOR : expiryAt - record.ttlMs * 1000;
+}
+
+/** Tells whether a version, whose value lies in `bytes`, has outlived its time or was filtered out by `expiryAt`. Throws as the filter does. */
+export function hasExpired(
+  family: Family,
+  key: Uint8Array,
+  timestamp: number,
+  bytes: Uint8Array,
+  value: Pick<Resolved, 'valueStart' | 'valueEnd'>,
+  expiryAt: number,
+): boolean {
+  const rules = family.rulesWith(undefined);
+  if (isExpired(rules, timestamp, expiryAt)) return true;
+  if (rules.filter === undefined) return false;
+  return (
+    filteredAt(rules.filter, key, bytes.subarray(value.valueStart, value.valueEnd), timestamp) <= expiryAt
+  );
 }

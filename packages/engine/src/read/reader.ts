@@ -6,26 +6,16 @@
  * - A read that loses a file to garbage collection starts over on a newer view, a scan where it left off and at
  *   the same times, a history below its last version; a file that is missing although it is live is `CLORTHO_CORRUPT`.
  */
-import {
-  abortable,
-  type Clock,
-  copyBytes,
-  type Hash64,
-  hashBytes,
-  type KeyInterval,
-  throwIfAborted,
-} from '@clortho/base';
-import type { Resolved } from '@clortho/compaction';
+import { abortable, type Clock, copyBytes, type KeyInterval, throwIfAborted } from '@clortho/base';
 import {
   allFiles,
   type FamilyFiles,
   horizonOf,
-  NO_FILES,
   type ShardState,
   settledTimestamp,
   shardPosition,
 } from '@clortho/manifest';
-import { BLOCKED, NEVER, ROW } from '@clortho/sst';
+import { NEVER } from '@clortho/sst';
 import type {
   Bytes,
   HistoryEntry,
@@ -48,18 +38,15 @@ import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.t
 import type { Tables } from '../view/tables.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
-import { isSteady, type KnownRows } from './known-rows.ts';
-import { Lookup, LookupTarget } from './lookup.ts';
-import { GETS_IN_FLIGHT_MAX, Lookups, resolvingTo } from './lookups.ts';
-import { INDEXED, PlainLookup } from './plain-lookup.ts';
+import { LookupTarget } from './lookup.ts';
+import { Lookups, resolvingTo } from './lookups.ts';
+import { type FoundVersion, filesOf, type Peeked, type PointReads, toVersion } from './point-reads.ts';
 import { RangeScan, type ScanSource, type ScanStart } from './range-scan.ts';
 import { checkStillKept, readHistory } from './read-history.ts';
-import type { ReadTime } from './read-time.ts';
-import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
+import { NOT_RESIDENT } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
-import { checkedAsOf, checkHorizon, latestTime, nowOf, timeOf, truncated } from './time-of-read.ts';
+import { checkedAsOf, nowOf, truncated } from './time-of-read.ts';
 import { BYTES_PER_LOOK, FILES_PER_LOOK, type Turns } from './turns.ts';
-import { valueOf, valueOfWords } from './value-of.ts';
 
 /** Where a reader gets its views from. */
 export interface ViewSource extends ScanSource {
@@ -71,20 +58,11 @@ export interface ViewSource extends ScanSource {
   close(timestamp: number, read: KeysRead, signal: AbortSignal | undefined): Promise<StoreView>;
 }
 
-/** What memory has to say of a key: its value, that it has none, or nothing. */
-type Peeked = OwnBytes | undefined | typeof NOT_RESIDENT;
-
-/** The visible version of a key; the value is a copy. */
-export interface FoundVersion {
-  readonly value: OwnBytes;
-  readonly timestamp: number;
-}
-
 /** What a reader needs. */
 export interface ReaderContext {
   readonly source: ViewSource;
   readonly tables: Tables;
-  readonly known: KnownRows;
+  readonly points: PointReads;
   readonly folds: KnownFolds;
   readonly gaps: KnownGaps;
   readonly turns: Turns;
@@ -115,20 +93,11 @@ export const NO_OPTIONS: ReadOptions = Object.freeze({});
 const KEYS_AT_ONCE_MAX = 1000;
 /** So are fewer that take long, which shows after so many: in files that were just written, each may have a block to decode. */
 const KEYS_PER_LOOK = 16;
-/** Until so many keys in a row were known, what a lookup begins with is fetched beside what is known: three waits for memory become one. */
-const KNOWN_IN_A_ROW = 4;
 
 /** See the module. */
 export class Reader {
   readonly #context: ReaderContext;
-  readonly #plain: PlainLookup;
-  readonly #spare: Lookup[] = [];
-  /** Of the key that is looked for. */
-  readonly #hash: Hash64 = { low: 0, high: 0 };
-  /** How many more keys are to be known before the next one is expected to be. */
-  #doubt = 0;
-  readonly #peekedValue = this.#noting(false);
-  readonly #loadedValue = this.#noting(true);
+  readonly #points: PointReads;
 
   readonly #beginScan: BeginScan = (options) => {
     const interval = keyIntervalOf(options);
@@ -140,7 +109,7 @@ export class Reader {
   /** Creates a reader. */
   constructor(context: ReaderContext) {
     this.#context = context;
-    this.#plain = new PlainLookup(context.tables);
+    this.#points = context.points;
   }
 
   /**
@@ -179,9 +148,8 @@ export class Reader {
     if (turn !== undefined) await abortable(turn, signal);
     const now = this.#nowOf(family);
     return this.#restarting(view, signal, (known) => {
-      const state = stateOf(known, key);
-      const target = this.#target(state, family, latestTime(state, now));
-      return this.#lookup(target, key, foundOf, signal);
+      const found = this.#points.version(stateOf(known, key), family, key, now);
+      return found instanceof LookupTarget ? this.#points.load(found, key, toVersion, signal) : found;
     });
   }
 
@@ -197,9 +165,11 @@ export class Reader {
     const now = this.#nowOf(family);
     return this.#restarting(view, signal, async (known) => {
       const found = new Array<FoundVersion | undefined>(keys.length);
-      await new Lookups(found, resolvingTo(foundOf), this.#context, signal).run(keys, (key) => {
-        const state = stateOf(known, key);
-        return this.#target(state, family, latestTime(state, now));
+      await new Lookups(found, resolvingTo(toVersion), this.#context, signal).run(keys, (key, place) => {
+        const version = this.#points.version(stateOf(known, key), family, key, now);
+        if (version instanceof LookupTarget) return version;
+        found[place] = version;
+        return undefined;
       });
       return found;
     });
@@ -249,7 +219,7 @@ export class Reader {
     const pace = new Pace(clock, KEYS_PER_LOOK);
     for (const [index, key] of all.entries()) {
       const state = stateOf(start.view, key);
-      const found = this.#peekAt(state, family, key, start.timestamp, now);
+      const found = this.#points.peek(state, family, key, start.timestamp, now);
       if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, filesOf(state, family))))
         return this.#loadMany(new KeyList(all), ownedRead(options), turns.goOn(all.length));
       values[index] = found;
@@ -306,7 +276,8 @@ export class Reader {
       options.from === undefined ? horizon : Math.max(horizon, startTimestampOf(options.from, 'from'));
     const settled = settledTimestamp(state.head);
     const to = options.to === undefined ? below : Math.min(below, startTimestampOf(options.to, 'to'));
-    const target = this.#target(state, family, { asOf: settled, expiryAt: settled, latest: false });
+    const time = { asOf: settled, expiryAt: settled, latest: false };
+    const target = new LookupTarget(this.#context, family, filesOf(state, family), time);
     const versions = options.from === undefined ? family.record.keepVersions : 0;
     return readHistory(
       target,
@@ -324,63 +295,10 @@ export class Reader {
     const view = this.#context.source.view();
     const state = stateOf(view, key);
     const now = this.#nowOf(family);
-    if (asOf === undefined) return this.#peekAt(state, family, key, undefined, now);
+    if (asOf === undefined) return this.#points.peek(state, family, key, undefined, now);
     const timestamp = this.#timestampNow(asOf, view);
     if (timestamp === undefined || timestamp > settledTimestamp(state.head)) return NOT_RESIDENT;
-    return this.#peekAt(state, family, key, timestamp, now);
-  }
-
-  /** The read that is made most, as of a settled time or of the newest state: what is known is told without anything being allocated but the value. */
-  #peekAt(state: ShardState, family: Family, key: Uint8Array, asOf: number | undefined, now: number): Peeked {
-    if (asOf !== undefined) checkHorizon(state, family, asOf);
-    const hash = this.#hash;
-    hashBytes(key, 0, key.length, hash);
-    const { known, tables } = this.#context;
-    if (this.#doubt > 0) {
-      this.#doubt -= 1;
-      tables.index.places.prefetch(hash.low | 0);
-      known.prefetch(hash);
-    }
-    const value = known.get(family, filesOf(state, family), asOf ?? state.head.upper, key, hash);
-    if (value !== undefined) return value ?? undefined;
-    this.#doubt = KNOWN_IN_A_ROW;
-    return this.#peek(this.#target(state, family, timeOf(state, family, asOf, now)), key, hash);
-  }
-
-  #peek(target: LookupTarget, key: Uint8Array, hash: Hash64): Peeked {
-    const { known, turns } = this.#context;
-    const writtenUpTo = known.writtenUpTo(target.files, hash);
-    turns.noteFiles(target.files.delta.length);
-    const isPlain = target.time.latest && isSteady(target.family);
-    let value: Peeked = isPlain ? this.#peekPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
-    if (value === NOT_RESIDENT) value = this.#peekVersions(target, key, hash, writtenUpTo);
-    else if (value !== undefined) turns.noteValue(value.length);
-    if (value === undefined) known.noteAbsent(target, key, hash);
-    return value;
-  }
-
-  #peekPlain(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
-    const { found } = this.#plain;
-    try {
-      const step = this.#plain.find(target.files, key, hash, writtenUpTo);
-      const { places } = target.tables.index;
-      if (step === INDEXED) return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
-      if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
-      this.#context.known.note(target, key, hash, found, false);
-      return valueOfWords(found.valueWords, found.valueStart, found.valueEnd);
-    } finally {
-      found.clear();
-    }
-  }
-
-  #peekVersions(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
-    const lookup = this.#spare.pop() ?? new Lookup();
-    try {
-      return peekLookup(lookup, target, key, hash, writtenUpTo, this.#peekedValue);
-    } finally {
-      lookup.end();
-      this.#keep(lookup);
-    }
+    return this.#points.peek(state, family, key, timestamp, now);
   }
 
   async #beginScanLater(options: ScanOptions, interval: KeyInterval): Promise<RangeScan> {
@@ -408,11 +326,11 @@ export class Reader {
         const state = stateOf(settled?.view ?? view, key);
         // Memory was not asked yet.
         if (options.atLeast !== undefined || (settled !== undefined && settled.view !== view)) {
-          const found = this.#peekAt(state, family, key, settled?.timestamp, now);
+          const found = this.#points.peek(state, family, key, settled?.timestamp, now);
           if (found !== NOT_RESIDENT) return found;
         }
-        const target = this.#target(state, family, timeOf(state, family, settled?.timestamp, now));
-        return await this.#lookup(target, key, this.#loadedValue, signal);
+        const target = this.#points.target(state, family, settled?.timestamp, now);
+        return await this.#points.load(target, key, this.#points.toValue, signal);
       } catch (error) {
         view = await viewAfter(this.#context.source, error, view, restarts, signal);
       }
@@ -432,52 +350,18 @@ export class Reader {
     return this.#restarting(first, options.signal, async (view) => {
       const asOf = await this.#settle(view, options, keys);
       const values = new Array<OwnBytes | undefined>(keys.length);
-      await new Lookups(values, resolvingTo(this.#loadedValue), this.#context, options.signal).run(
+      await new Lookups(values, resolvingTo(this.#points.toValue), this.#context, options.signal).run(
         keys,
         (key, place) => {
           const state = stateOf(asOf.view, key);
-          const found = this.#peekAt(state, family, key, asOf.timestamp, now);
-          if (found === NOT_RESIDENT)
-            return this.#target(state, family, timeOf(state, family, asOf.timestamp, now));
+          const found = this.#points.peek(state, family, key, asOf.timestamp, now);
+          if (found === NOT_RESIDENT) return this.#points.target(state, family, asOf.timestamp, now);
           values[place] = found;
           return undefined;
         },
       );
       return values;
     });
-  }
-
-  async #lookup<T>(
-    target: LookupTarget,
-    key: Uint8Array,
-    use: UseFound<T>,
-    signal?: AbortSignal,
-  ): Promise<T | undefined> {
-    const lookup = this.#spare.pop() ?? new Lookup();
-    try {
-      return await runLookup(lookup, target, key, use, signal);
-    } finally {
-      this.#keep(lookup);
-    }
-  }
-
-  /** Returns what makes a value of what a lookup found, and notes it. */
-  #noting(wasLoaded: boolean): UseFound<OwnBytes> {
-    return (resolved, target, key) => {
-      hashBytes(key, 0, key.length, this.#hash);
-      this.#context.known.note(target, key, this.#hash, resolved, wasLoaded);
-      this.#context.turns.noteValue(resolved.valueEnd - resolved.valueStart);
-      return valueOf(resolved);
-    };
-  }
-
-  /** Keeps a lookup that has ended for the next read. */
-  #keep(lookup: Lookup): void {
-    if (this.#spare.length < GETS_IN_FLIGHT_MAX) this.#spare.push(lookup);
-  }
-
-  #target(state: ShardState, family: Family, time: ReadTime): LookupTarget {
-    return new LookupTarget(this.#context, family, filesOf(state, family), time);
   }
 
   #nowOf(family: Family): number {
@@ -541,7 +425,7 @@ export class Reader {
   async #restarting<T>(
     first: StoreView,
     signal: AbortSignal | undefined,
-    read: (view: StoreView) => Promise<T>,
+    read: (view: StoreView) => T | Promise<T>,
   ): Promise<T> {
     let view = first;
     for (const restarts: string[] = []; ; ) {
@@ -587,12 +471,4 @@ function isBeyond(view: StoreView, asOf: ReadOptions['asOf']): boolean {
 
 function stateOf(view: StoreView, key: Uint8Array): ShardState {
   return view.shards[shardPosition(view.map, key)] as ShardState;
-}
-
-function filesOf({ files }: ShardState, { record }: Family): FamilyFiles {
-  return files.get(record.number) ?? NO_FILES;
-}
-
-function foundOf(resolved: Resolved): FoundVersion {
-  return { value: valueOf(resolved), timestamp: resolved.timestamp };
 }

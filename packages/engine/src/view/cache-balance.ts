@@ -16,6 +16,8 @@ import type { MissCosts } from './miss-costs.ts';
 
 /** Into so many shares the memory is divided. */
 export const SHARES = 8;
+/** What a row takes of a share beside its key and value, about. */
+export const ROW_OVERHEAD_BYTES = 64;
 
 /** After so many reads of files it is looked whether a share should move. */
 const READS_PER_LOOK = 32;

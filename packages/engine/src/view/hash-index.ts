@@ -16,6 +16,7 @@ import type { Hash64 } from '@clortho/base';
 import type { BlockCache } from '@clortho/block-cache';
 import type { FileEntry } from '@clortho/manifest';
 import type { Block } from '@clortho/sst';
+import { ROW_OVERHEAD_BYTES } from './cache-balance.ts';
 import { RowPlaces, SLOT_BYTES, SLOTS_MAX } from './row-places.ts';
 
 /** What a hash index did, and what it holds. */
@@ -47,7 +48,6 @@ const TWICE = 0x100;
  * found lately if that was in this tick or the one before: a cache of an eighth would have kept it.
  */
 const TICK_FRACTION = 1 / 32;
-const ROW_OVERHEAD_BYTES = 64;
 
 /** See the module. */
 export class HashIndex {

@@ -20,6 +20,7 @@ import { expect, it } from 'vitest';
 import { fileEntryOf } from '../../src/commit/file-entry-of.ts';
 import { open } from '../../src/index.ts';
 import { PlainLookup } from '../../src/read/plain-lookup.ts';
+import { NO_FLOOR } from '../../src/read/read-time.ts';
 import { HashIndex } from '../../src/view/hash-index.ts';
 import type { Tables } from '../../src/view/tables.ts';
 import { newBackends } from '../support/backends.ts';
@@ -80,7 +81,7 @@ function lookUp(runs: readonly Run[], writtenUpTo = NEVER): (number | string)[] 
   return Array.from({ length: KEYS }, (_, number) => {
     const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
     hashBytes(key, 0, key.length, hash);
-    const step = lookup.find(files, key, hash, writtenUpTo);
+    const step = lookup.find(files, key, hash, writtenUpTo, NO_FLOOR);
     if (step === BLOCKED) return 'undecided';
     return step === END ? 'none' : lookup.found.valueWords.getUint8(lookup.found.valueStart);
   });

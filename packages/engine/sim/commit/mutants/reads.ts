@@ -173,7 +173,13 @@ export const READ_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a row that is known is not looked for in runs that came later',
-    edits: [{ file: KNOWN_ROWS, find: '|| sst.mayContain(low, high)', replace: '' }],
+    edits: [
+      {
+        file: KNOWN_ROWS,
+        find: '?.mayContain(hash.low | 0, hash.high | 0) !== false',
+        replace: ' === undefined',
+      },
+    ],
     runsMax: 600,
   },
   {
@@ -192,7 +198,7 @@ export const READ_MUTANTS: readonly Mutant[] = [
     name: 'a row stays known although runs went into base',
     edits: [
       {
-        file: KNOWN_ROWS,
+        file: 'engine/dist/read/lineages.js',
         find: "if ([...came, ...went].some(({ tier }) => tier !== 'delta'))",
         replace: 'if (false)',
       },

@@ -1,0 +1,192 @@
+/**
+ * The read of one key in one state of its shard, by the cheapest way that answers.
+ *
+ *     known rows ──▶ plain lookup ──▶ lookup in memory ──▶ lookup that loads
+ *
+ * Invariants:
+ * - Every way comes to the same value, and to the same timestamp where that is asked for.
+ */
+import { type Hash64, hashBytes } from '@clortho/base';
+import type { Resolved } from '@clortho/compaction';
+import { type FamilyFiles, NO_FILES, type ShardState } from '@clortho/manifest';
+import { BLOCKED, NEVER, ROW } from '@clortho/sst';
+import type { OwnBytes } from '../api.ts';
+import type { Family } from '../catalog/family.ts';
+import type { Tables } from '../view/tables.ts';
+import type { KnownFolds } from './known-folds.ts';
+import type { KnownRows } from './known-rows.ts';
+import { Lookup, LookupTarget } from './lookup.ts';
+import { GETS_IN_FLIGHT_MAX } from './lookups.ts';
+import { INDEXED, PlainLookup } from './plain-lookup.ts';
+import { expiredUpTo, hasExpired, NO_FLOOR, type ReadTime } from './read-time.ts';
+import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
+import { checkHorizon, latestTime, mayExpire, timeOf } from './time-of-read.ts';
+import type { Turns } from './turns.ts';
+import { valueOf, valueOfWords } from './value-of.ts';
+
+/** What memory has to say of a key: its value, that it has none, or nothing. */
+export type Peeked = OwnBytes | undefined | typeof NOT_RESIDENT;
+
+/** The visible version of a key; the value is a copy. */
+export interface FoundVersion {
+  readonly value: OwnBytes;
+  readonly timestamp: number;
+}
+
+/** What point reads need. */
+export interface PointContext {
+  readonly tables: Tables;
+  readonly known: KnownRows;
+  readonly folds: KnownFolds;
+  readonly turns: Turns;
+}
+
+/** Until so many keys in a row were known, what a lookup begins with is fetched beside what is known: three waits for memory become one. */
+const KNOWN_IN_A_ROW = 4;
+
+/** See the module. For `now` see `nowOf`. */
+export class PointReads {
+  readonly #context: PointContext;
+  readonly #plain: PlainLookup;
+  readonly #spare: Lookup[] = [];
+  /** Of the key that is looked for. */
+  readonly #hash: Hash64 = { low: 0, high: 0 };
+  /** How many more keys are to be known before the next one is expected to be. */
+  #doubt = 0;
+
+  /** Makes a value of what a lookup found. */
+  readonly toValue: UseFound<OwnBytes> = (resolved) => {
+    this.#context.turns.noteValue(resolved.valueEnd - resolved.valueStart);
+    return valueOf(resolved);
+  };
+
+  /** Has read nothing yet. */
+  constructor(context: PointContext) {
+    this.#context = context;
+    this.#plain = new PlainLookup(context.tables);
+  }
+
+  /** The read that is made most, as of a settled time or of the newest state: what is known is told without anything being allocated but the value. */
+  peek(state: ShardState, family: Family, key: Uint8Array, asOf: number | undefined, now: number): Peeked {
+    if (asOf !== undefined) checkHorizon(state, family, asOf);
+    const hash = this.#hash;
+    hashBytes(key, 0, key.length, hash);
+    const { known, tables } = this.#context;
+    if (this.#doubt > 0) {
+      this.#doubt -= 1;
+      tables.index.places.prefetch(hash.low | 0);
+      known.prefetch(hash);
+    }
+    const files = filesOf(state, family);
+    const row = known.find(family, files, asOf ?? state.head.upper, asOf === undefined ? now : 0, key, hash);
+    if (row === null) return undefined;
+    if (row !== undefined) return valueOfWords(row.words, row.valueStart, row.valueEnd);
+    this.#doubt = KNOWN_IN_A_ROW;
+    return this.#search(this.target(state, family, asOf, now), key, hash);
+  }
+
+  /** Returns what a lookup reads where {@link peek} has no answer. */
+  target(state: ShardState, family: Family, asOf: number | undefined, now: number): LookupTarget {
+    const time = timeOf(state, family, asOf, now);
+    return new LookupTarget(this.#context, family, filesOf(state, family), time, this.#context.known);
+  }
+
+  /** Returns the newest version of a key if it is known, `undefined` if it is known to have none, or else what a lookup of it reads. */
+  version(
+    state: ShardState,
+    family: Family,
+    key: Uint8Array,
+    now: number,
+  ): FoundVersion | undefined | LookupTarget {
+    const files = filesOf(state, family);
+    // There a merge gives rows other timestamps than they are known by.
+    if (family.record.forgetTimestamps)
+      return new LookupTarget(this.#context, family, files, latestTime(state, now));
+    hashBytes(key, 0, key.length, this.#hash);
+    const row = this.#context.known.find(family, files, state.head.upper, now, key, this.#hash);
+    if (row === undefined) return this.target(state, family, undefined, now);
+    if (row === null) return undefined;
+    return { value: valueOfWords(row.words, row.valueStart, row.valueEnd), timestamp: row.since };
+  }
+
+  /** As `runLookup`. */
+  async load<T>(
+    target: LookupTarget,
+    key: Uint8Array,
+    use: UseFound<T>,
+    signal?: AbortSignal,
+  ): Promise<T | undefined> {
+    const lookup = this.#spare.pop() ?? new Lookup();
+    try {
+      return await runLookup(lookup, target, key, use, signal);
+    } finally {
+      this.#keep(lookup);
+    }
+  }
+
+  #search(target: LookupTarget, key: Uint8Array, hash: Hash64): Peeked {
+    const { known, turns } = this.#context;
+    const writtenUpTo = known.writtenUpTo(target.files, hash);
+    turns.noteFiles(target.files.delta.length);
+    const isPlain = target.time.latest && target.family.record.kind === 'kv';
+    const value = isPlain ? this.#searchPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
+    if (value === NOT_RESIDENT) return this.#searchVersions(target, key, hash, writtenUpTo);
+    if (value === undefined) known.noteAbsent(target, key, hash);
+    else turns.noteValue(value.length);
+    return value;
+  }
+
+  #searchPlain(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
+    const { family, files, time } = target;
+    const { found } = this.#plain;
+    const mayEnd = mayExpire(family);
+    try {
+      const step = this.#plain.find(
+        files,
+        key,
+        hash,
+        writtenUpTo,
+        mayEnd ? judgedUpTo(family, time) : NO_FLOOR,
+      );
+      const { places } = target.tables.index;
+      if (step === INDEXED) return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
+      if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
+      if (mayEnd && hasExpired(family, key, found.timestamp, found.valueBytes, found, time.expiryAt))
+        return undefined;
+      this.#context.known.note(target, key, hash, found, 0);
+      return valueOfWords(found.valueWords, found.valueStart, found.valueEnd);
+    } finally {
+      found.clear();
+    }
+  }
+
+  #searchVersions(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
+    const lookup = this.#spare.pop() ?? new Lookup();
+    try {
+      return peekLookup(lookup, target, key, hash, writtenUpTo, this.toValue);
+    } finally {
+      lookup.end();
+      this.#keep(lookup);
+    }
+  }
+
+  /** Keeps a lookup that has ended for the next read. */
+  #keep(lookup: Lookup): void {
+    if (this.#spare.length < GETS_IN_FLIGHT_MAX) this.#spare.push(lookup);
+  }
+}
+
+/** Returns the files that a shard has of a family. */
+export function filesOf({ files }: ShardState, { record }: Family): FamilyFiles {
+  return files.get(record.number) ?? NO_FILES;
+}
+
+/** Makes a version of what a lookup found. */
+export function toVersion(resolved: Resolved): FoundVersion {
+  return { value: valueOf(resolved), timestamp: resolved.timestamp };
+}
+
+/** Returns up to which timestamp a row may have expired. */
+function judgedUpTo(family: Family, time: ReadTime): number {
+  return family.record.filter === undefined ? expiredUpTo(family.rulesWith(undefined), time) : NEVER;
+}
