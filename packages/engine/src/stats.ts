@@ -75,7 +75,7 @@ export interface StoreStats {
   readonly shards: readonly ShardStats[];
   readonly totals: { readonly delta: TierStats; readonly current: TierStats; readonly history: TierStats };
   readonly blockCache: Tables['blockStats'];
-  /** Rows that were read lately, one by one. Its `bytesMax` grows and shrinks, at the cost of that for blocks. */
+  /** Rows that were read lately, one by one. Its `bytesMax` grows and shrinks, at the cost of that for blocks. A row that answers only after newer files were asked is a miss, and then a hit. */
   readonly rowCache: RowCacheStats;
   /** Where rows lie in cached blocks, as far as those leave memory for it. */
   readonly hashIndex: Tables['index']['stats'];

@@ -89,6 +89,18 @@ describe('rows that expire', () => {
     expect(text(await store.get(KEY, { asOf: timestamp }))).toBe('v');
     await store.write([{ type: 'put', key: KEY, value: 'again', ifAbsent: true }]);
   });
+
+  it('are not known to a handle that writes them without their filter', async () => {
+    await using pair = await newPair(1, { filter }, { families: { plain: {} } });
+    const { store, other } = pair;
+    await store.put(KEY, 'the same key', { family: 'plain', timestamp: 2 });
+    await store.get(KEY, { family: 'plain' });
+    await store.put(KEY, 'new', { timestamp: 3 });
+    await store.put('other', '', { timestamp: 2000 });
+    await other.truncateHistory(2000);
+    await other.compact();
+    expect(await store.get(KEY, { atLeast: 'latest' })).toBeUndefined();
+  });
 });
 
 describe('transactions and conditions', () => {
@@ -104,6 +116,34 @@ describe('transactions and conditions', () => {
     await putAt(3, 1);
     await expect(putAt(4, 1)).rejects.toMatchObject({ code: 'CLORTHO_CONFLICT' });
     await putAt(4, 3);
+  });
+
+  it('do not take a row of the past for the newest because their own view has no other', async () => {
+    await using pair = await newPair(1);
+    const { store } = pair;
+    await store.put('other', '', { timestamp: 2 });
+    await store.transact(async (reads) => {
+      await store.put(KEY, 'new', { timestamp: 3 });
+      await store.get(KEY, { asOf: 1 });
+      expect(text(await known(store, () => reads.get(KEY)))).toBe('old');
+    });
+    expect(text(await store.get(KEY))).toBe('new');
+  });
+
+  it('see a version that has expired and was dropped since, above one that a snapshot keeps', async () => {
+    await using pair = await newPair(1, { ttlMs: 1 });
+    const { store, other } = pair;
+    await store.get(KEY);
+    await using _ = await other.snapshot();
+    await other.put(KEY, 'new', { timestamp: 2 });
+    await pair.refresh();
+    await store.transact(async (reads) => {
+      await other.put('other', '', { timestamp: 5000 });
+      await other.truncateHistory(5000);
+      await other.compact();
+      expect(await store.get(KEY, { atLeast: 'latest' })).toBeUndefined();
+      expect(text(await reads.get(KEY))).toBe('new');
+    });
   });
 
   it('take the version that a merge has given a row, where timestamps are forgotten', async () => {
@@ -171,6 +211,15 @@ it('a row whose load was overtaken by a commit is known, and followed from then 
 });
 
 describe('a large commit', () => {
+  it('of many megabytes does not hold its rows to tell of them', async () => {
+    await using pair = await newPair(1500);
+    const { store } = pair;
+    for (const _ of [1, 2]) await store.getMany(keysBelow(1500));
+    const puts = [...putsOf(keysBelow(1500), 'new'), ...putsOf(['large'], 'v'.repeat(5e6))];
+    await store.write(puts, { timestamp: 2 });
+    expect(text(await known(store, () => store.get(KEY), 0))).toBe('new');
+  });
+
   it.each([
     [1, 0],
     [2, 1500],
@@ -212,8 +261,10 @@ describe('a large commit', () => {
       expect(await values()).toEqual(['old']);
       if (isRefreshed) await pair.refresh();
       expect(await values()).toEqual([isRefreshed ? 'new' : 'old']);
+      const { inserted } = (await store.stats()).rowCache;
       gate.open();
       await writing;
+      expect((await store.stats()).rowCache.inserted === inserted).toBe(isRefreshed);
       expect(await values()).toEqual(['new']);
     },
   );

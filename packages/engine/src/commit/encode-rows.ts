@@ -33,12 +33,12 @@ export class RowEncoder {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #blockBytes: number;
-  readonly #areWanted: (rows: number) => boolean;
+  readonly #areWanted: (rows: ReducedRows) => boolean;
   /** For files in the making. */
   readonly #spare = new SparePieces();
 
-  /** `random` salts the files. Rows are let go of once they are encoded, unless so many `areWanted`. */
-  constructor(clock: Clock, random: Random, blockBytes: number, areWanted: (rows: number) => boolean) {
+  /** `random` salts the files. Rows are let go of once they are encoded, unless they `areWanted`. */
+  constructor(clock: Clock, random: Random, blockBytes: number, areWanted: (rows: ReducedRows) => boolean) {
     this.#areWanted = areWanted;
     this.#clock = clock;
     this.#random = random;
@@ -106,10 +106,7 @@ export class RowEncoder {
     return {
       place: { shard, family },
       bytes: await inOnePiece(writer.take(), spare, this.#clock),
-      rows:
-        rangeDeletes.length === 0 && family.record.kind === 'kv' && this.#areWanted(rows.order.length)
-          ? rows
-          : undefined,
+      rows: rangeDeletes.length === 0 && this.#areWanted(rows) ? rows : undefined,
       entry: (id) => fileEntryOf(summary, { id, ...tree }),
     };
   }

@@ -49,6 +49,8 @@ const ALWAYS_TOLD_ROWS = 1024;
 const TOLD_PER_READ = 4;
 /** … and of no more than so many after reads have ended. */
 const CREDIT_MAX = 2 ** 17;
+/** Until then a commit holds its rows beside its files, outside of every budget. */
+const HELD_BYTES_MAX = 4 * 2 ** 20;
 
 /** A row where it lies in the cache, until the next call: `since` is the timestamp of its version. */
 export type KnownRow = Readonly<Pick<RowCache, 'since' | 'words' | 'valueStart' | 'valueEnd'>>;
@@ -185,11 +187,13 @@ export class KnownRows implements RowShareholder {
     rows.put(space, key, low, high, timestamp, time.asOf, mark, valueBytes, valueStart, valueEnd);
   }
 
-  /** Tells whether it pays to be told of a file with so many rows: of a large one, if readers have come by rows here since the last. */
-  wants(rows: number): boolean {
-    if (rows <= ALWAYS_TOLD_ROWS) return true;
-    if (rows > this.#credit) return false;
-    this.#credit -= rows;
+  /** Tells whether it pays to be told of the rows of a file: of a large one, if readers have come by rows here since the last. */
+  wants({ order, columns: { family, length: bytes } }: ReducedRows): boolean {
+    // Without its filter, no read could tell whether a row is there.
+    if (isLog(family) || (family.record.filter !== undefined && !family.hasFilter)) return false;
+    if (order.length <= ALWAYS_TOLD_ROWS) return true;
+    if (order.length > this.#credit || bytes > HELD_BYTES_MAX) return false;
+    this.#credit -= order.length;
     return true;
   }
 
