@@ -3,7 +3,7 @@ import { randomBelow, seededRandom } from '@clortho/base';
 import { expect, it } from 'vitest';
 import { type OpenOptions, open, type ReadOptions, type Store } from '../src/index.ts';
 import { text } from './support/answers.ts';
-import { newBackends } from './support/backends.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
 
 const ROWS = 40_000;
 const SHARE_BYTES = 64 * 1024;
@@ -20,9 +20,11 @@ const putsOf = (rows: readonly number[], version = 0) =>
 const numbersBelow = (length: number): number[] => Array.from({ length }, (_, at) => at);
 
 /** A handle with little memory on a loaded store, and another one that writes. */
-async function newPair() {
+async function newPair(isLocal = false) {
+  const { objects, registers } = newBackends();
   const options: OpenOptions = {
-    ...newBackends(),
+    objects: { ...hookedObjects(objects, () => {}), isLocal },
+    registers,
     compaction: 'manual',
     time: 'external',
     refreshMs: 1e9,
@@ -141,6 +143,23 @@ it('nor do rows that cached blocks have, beside scans that miss', async () => {
   await requestsOf(pair.store, 20_000, (at) => (at % 10 === 0 ? pair.scan(ROWS) : get()));
   expect(await rowSharesOf(pair.store)).toBe(1);
 });
+
+it.each([false, true])(
+  'nor values that are folded from such blocks, unless reads are local: %s',
+  async (isLocal) => {
+    await using pair = await newPair(isLocal);
+    const operands = numbersBelow(1000).map((row) => ({
+      type: 'merge' as const,
+      key: keyOf(row),
+      value: '+',
+    }));
+    await pair.store.write(operands, { timestamp: 2 });
+    const get = () => pair.store.get(keyOf(pair.below(1000)));
+    await requestsOf(pair.store, 30_000, get);
+    await requestsOf(pair.store, 20_000, (at) => (at % 20 === 0 ? pair.scan(ROWS) : get()));
+    expect((await rowSharesOf(pair.store)) > 1).toBe(isLocal);
+  },
+);
 
 it('nor rows of a past that moves on, where what came later is in base', async () => {
   await using pair = await newPair();

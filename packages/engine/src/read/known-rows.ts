@@ -160,7 +160,7 @@ export class KnownRows implements RowShareholder {
 
   /**
    * Takes in what a lookup of a key came to. In place of other rows only if the key was missed before, lately; so, too, a version of the past
-   * in place of what is known of its key. `hash` is that of the key; the lookup took so many `reads` of files.
+   * in place of what is known of its key. `hash` is that of the key; the lookup cost as much as so many `reads` of files.
    */
   note(
     { family, files, time }: Read,

@@ -57,6 +57,8 @@ export class LookupTarget {
 const NO_FILES: readonly FileEntry[] = [];
 /** Below an operand so many files are looked at early for each that was asked before. */
 const EARLY_PER_ASKED = 8;
+/** To fold operands takes about so much of the time of a read on this machine; beside a request it is nothing. */
+const READS_PER_FOLD = 1 / 16;
 
 /** One lookup at a time; {@link Lookup.start} makes it ready for the next. */
 export class Lookup {
@@ -179,7 +181,8 @@ export class Lookup {
     const target = this.#open();
     const resolved = this.#group.length === 0 ? undefined : this.#resolveVersions(target);
     if (resolved === undefined) target.known?.noteAbsent(target, this.#key, this.#hash);
-    else if (resolved !== BLOCKED) target.known?.note(target, this.#key, this.#hash, resolved, this.#reads);
+    else if (resolved !== BLOCKED)
+      target.known?.note(target, this.#key, this.#hash, resolved, this.#cost(target));
     return resolved;
   }
 
@@ -216,6 +219,11 @@ export class Lookup {
     const resolved = resolveAt(this.#group, time.asOf, family.rulesWith(rangeDeletes), time.expiryAt);
     if (resolved?.owned) folds.note(family, this.#key, this.#hash, resolved, this.#group.length);
     return resolved;
+  }
+
+  /** Returns what a known row would have saved, in reads. */
+  #cost({ tables }: LookupTarget): number {
+    return this.#reads + (this.#group.length > 1 && tables.isLocal ? READS_PER_FOLD : 0);
   }
 
   /** Returns BLOCKED, unless the known rows can answer in place of the files that are left. */
