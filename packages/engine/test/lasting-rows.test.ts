@@ -1,9 +1,9 @@
 /** Rows stay known beside what streams do: they expire, are read by transactions, and others commit and merge. */
-import { type Clock, systemClock } from '@clortho/base';
+import { type Clock, ClorthoError, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { type FamilyOptions, type OpenOptions, open, type Store } from '../src/index.ts';
 import { text } from './support/answers.ts';
-import { type Gate, hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { type Gate, hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
 const keyOf = (row: number): string => `row/${String(row).padStart(5, '0')}`;
 const keysBelow = (length: number): string[] => Array.from({ length }, (_, row) => keyOf(row));
@@ -268,4 +268,35 @@ describe('a large commit', () => {
       expect(await values()).toEqual(['new']);
     },
   );
+});
+
+describe('a commit whose outcome stays unknown', () => {
+  it.each([
+    ['before', 'old'],
+    ['after', 'new'],
+  ])('leaves no false row: the connection ends %s the swap', async (end, value) => {
+    const { objects, registers } = newBackends();
+    let connection: 'up' | 'ending' | 'down' = 'up';
+    await using store = await open('memory:', {
+      objects,
+      registers: hookedRegisters(registers, (call, _keys, when) => {
+        if (connection === 'down') throw new ClorthoError('CLORTHO_CLOSED', 'no connection');
+        if (connection === 'up' || call !== 'swap' || when !== end) return;
+        connection = 'down';
+        throw new ClorthoError('CLORTHO_OUTCOME_UNKNOWN', 'no reply');
+      }),
+      compaction: 'manual',
+      refreshMs: 1e9,
+    });
+    await store.put(KEY, 'old');
+    await store.get(KEY);
+    await known(store, () => store.get(KEY));
+
+    connection = 'ending';
+    await expect(store.put(KEY, 'new')).rejects.toMatchObject({ code: 'CLORTHO_OUTCOME_UNKNOWN' });
+    connection = 'up';
+    await store.put('other', '');
+    await store.transact(async (transaction) => transaction.put(KEY, `${text(await transaction.get(KEY))}+`));
+    expect(text(await store.get(KEY))).toBe(`${value}+`);
+  });
 });
