@@ -20,3 +20,4 @@ export {
   winner,
 } from './merge';
 export { beginSlices, encodeSlices } from './slices';
+export { sortWindows } from './sort';

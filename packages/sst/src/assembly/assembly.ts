@@ -12,6 +12,7 @@ export interface AssemblyFunctions {
   decompress(from: number, length: number, to: number, room: number): number;
   shortenMessage(from: number, length: number, seed: number): number;
   addToFilter(filter: number, lines: number, pairs: number, count: number): void;
+  sortWindows(starts: number, count: number, length: number, digitMask: number): number;
   begin(
     lanes: number,
     blockBytes: number,
