@@ -10,7 +10,7 @@
  */
 import { ClorthoError, compareBytes, copyBytes, EMPTY_BYTES, encodeUtf8 } from '@clortho/base';
 import type { MergeOperator } from '@clortho/compaction';
-import { DELETE, MERGE, PUT } from '@clortho/sst';
+import { DELETE, MERGE, PUT, type RowKind } from '@clortho/sst';
 import type { Bytes, Operation, PutCondition } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { BatchMemory } from './batch-memory.ts';
@@ -96,64 +96,52 @@ class BatchParser implements ParsedBatch {
     for (const operations of this.families) operations.done(this.#memory);
   }
 
+  /** What is seldom, errors too, is left to other functions: V8 makes one piece of code of this and what it calls only while they are short. */
   add(operation: Operation): void {
-    if (typeof operation !== 'object' || operation === null) {
-      throw new ClorthoError('CLORTHO_INVALID', `an operation is an object: found=${String(operation)}`);
-    }
+    if (typeof operation !== 'object' || operation === null) refuse('an object', operation);
     if (this.#last === undefined || this.#hasNewName(operation)) checkNames(operation, 'operation');
-    const { family } = operation;
-    switch (operation.type) {
-      case 'put': {
-        const key = keyBytes(operation.key);
-        const value = valueBytes(operation.value);
-        const target = this.#target(family, key.length + value.length);
-        target.push(PUT, key, value);
-        checkValue(target.family.operator, operation.value);
-        this.#expect(target.family, key, operation);
-        return;
-      }
-      case 'merge': {
-        const key = keyBytes(operation.key);
-        const value = valueBytes(operation.value);
-        const target = this.#target(family, key.length + value.length);
-        target.push(MERGE, key, value);
-        checkValue(requireOperator(target.family), operation.value);
-        refuseCondition(operation);
-        return;
-      }
-      case 'del': {
-        const key = keyBytes(operation.key);
-        this.#target(family, key.length).push(DELETE, key, EMPTY_BYTES);
-        refuseCondition(operation);
-        return;
-      }
-      case 'deleteRange': {
-        const start = keyBytes(operation.start, 'start');
-        const end = keyBytes(operation.end, 'end');
-        const order = compareBytes(start, end);
-        if (order > 0) throw new ClorthoError('CLORTHO_INVALID', 'the range is inverted: start > end');
-        const target = this.#target(family, start.length + end.length);
-        if (order < 0) target.pushRange(start, end);
-        refuseCondition(operation);
-        return;
-      }
-      default:
-        throw new ClorthoError(
-          'CLORTHO_INVALID',
-          `an operation is put, del, merge or deleteRange: found=${(operation as Operation).type}`,
-        );
+    if (operation.type === 'deleteRange') {
+      this.#addRange(operation);
+      return;
     }
+    const kind = kindOf(operation.type);
+    const key = keyBytes(operation.key);
+    const given = operation.type === 'del' ? undefined : operation.value;
+    const value = kind === DELETE ? EMPTY_BYTES : valueBytes(given as Bytes);
+    const target = this.#target(operation.family, key.length + value.length);
+    target.push(kind, key, value);
+    const { family } = target;
+    const operator = kind === MERGE ? requireOperator(family) : family.operator;
+    if (operator !== undefined && given !== undefined) checkValue(operator, given);
+    if (!hasCondition(operation)) return;
+    if (operation.type !== 'put') refuseCondition();
+    this.#expect(family, key, operation);
+  }
+
+  #addRange(operation: Extract<Operation, { type: 'deleteRange' }>): void {
+    const start = keyBytes(operation.start, 'start');
+    const end = keyBytes(operation.end, 'end');
+    const order = compareBytes(start, end);
+    if (order > 0) throw new ClorthoError('CLORTHO_INVALID', 'the range is inverted: start > end');
+    const target = this.#target(operation.family, start.length + end.length);
+    if (order < 0) target.pushRange(start, end);
+    if (hasCondition(operation)) refuseCondition();
   }
 
   /** Returns where an operation of so many bytes goes. */
   #target(name: string | undefined, bytes: number): OperationsBuilder {
     this.bytes += bytes;
+    const last = this.#last;
+    const goesOn = last !== undefined && this.#lastName === name && this.bytes <= BATCH_BYTES_MAX;
+    return goesOn ? last : this.#nextTarget(name, bytes);
+  }
+
+  #nextTarget(name: string | undefined, bytes: number): OperationsBuilder {
     if (this.bytes > BATCH_BYTES_MAX)
       throw new ClorthoError(
         'CLORTHO_INVALID',
         `a batch has up to ${BATCH_BYTES_MAX} bytes of keys and values`,
       );
-    if (this.#last !== undefined && this.#lastName === name) return this.#last;
     const family = this.#familyOf(name);
     let target = this.families.find((one) => one.family === family);
     if (target === undefined) {
@@ -197,21 +185,32 @@ function listOf<T>(...items: T[]): T[] {
   return items;
 }
 
-/** Throws if an operation that takes none has a condition: it would happen in any case. */
-function refuseCondition(operation: Operation): void {
+function kindOf(type: string): RowKind {
+  if (type === 'put') return PUT;
+  if (type === 'del') return DELETE;
+  return type === 'merge' ? MERGE : refuse('put, del, merge or deleteRange', type);
+}
+
+function refuse(wanted: string, found: unknown): never {
+  throw new ClorthoError('CLORTHO_INVALID', `an operation is ${wanted}: found=${String(found)}`);
+}
+
+function hasCondition(operation: Operation): boolean {
   const { ifAbsent, ifVersion } = operation as PutCondition;
-  if (ifAbsent !== undefined || ifVersion !== undefined)
-    throw new ClorthoError('CLORTHO_INVALID', 'only a put has a condition: write a transaction instead');
+  return ifAbsent !== undefined || ifVersion !== undefined;
+}
+
+/** The operation would happen in any case. */
+function refuseCondition(): never {
+  throw new ClorthoError('CLORTHO_INVALID', 'only a put has a condition: write a transaction instead');
 }
 
 /** Throws what the operator does of a value; a promise would tell that when the value is written. A check may write, too: it comes after the copy, and has text in bytes of its own. */
-function checkValue(operator: MergeOperator | undefined, value: Bytes): void {
-  if (
-    (operator?.check?.(typeof value === 'string' ? encodeUtf8(value) : value) as unknown) instanceof Promise
-  )
+function checkValue(operator: MergeOperator, value: Bytes): void {
+  if ((operator.check?.(typeof value === 'string' ? encodeUtf8(value) : value) as unknown) instanceof Promise)
     throw new ClorthoError(
       'CLORTHO_INVALID',
-      `a check throws at once, not by a promise: operator=${operator?.name}`,
+      `a check throws at once, not by a promise: operator=${operator.name}`,
     );
 }
 

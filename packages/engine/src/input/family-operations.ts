@@ -11,7 +11,7 @@
  * - Operations keep their order. A range delete knows how many operations on keys came before it.
  * - The bytes are the batch's own; around them lie those of others.
  */
-import { copyBytes, writeBytes } from '@clortho/base';
+import { copyBytes } from '@clortho/base';
 import type { RowKind } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { BatchMemory } from './batch-memory.ts';
@@ -79,18 +79,19 @@ export class OperationsBuilder implements FamilyOperations {
 
   /** Adds an operation on a key. */
   push(kind: RowKind, key: Uint8Array, value: Uint8Array): void {
-    const length = key.length + value.length;
+    const keyLength = key.length;
+    const length = keyLength + value.length;
     if (this.#end + length > this.#limit) this.#grow(length);
     if (this.count === this.kinds.length) this.#growCount();
+    const { bytes, offsets, count } = this;
     const start = this.#end;
-    const valueStart = start + key.length;
-    writeBytes(this.bytes, start, key, 0, key.length);
-    writeBytes(this.bytes, valueStart, value, 0, value.length);
+    bytes.set(key, start);
+    bytes.set(value, start + keyLength);
     this.#end = start + length;
-    this.kinds[this.count] = kind;
-    this.offsets[2 * this.count + 1] = valueStart;
-    this.offsets[2 * this.count + 2] = this.#end;
-    this.count += 1;
+    this.kinds[count] = kind;
+    offsets[2 * count + 1] = start + keyLength;
+    offsets[2 * count + 2] = start + length;
+    this.count = count + 1;
   }
 
   /** Gives room that was not needed back to where it came from. What is added after that has memory of its own. */
