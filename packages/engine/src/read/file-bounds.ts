@@ -1,6 +1,5 @@
 /** Which keys a file may show: those within its bounds, whatever else its object holds. */
 import { compareBytes, type KeyInterval } from '@clortho/base';
-import { spanOf } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst, SstCursor, SstCursorOptions } from '@clortho/sst';
 
@@ -21,18 +20,6 @@ export function overlaps(file: Pick<FileEntry, 'lower' | 'upper'>, { start, end 
   return (end === undefined || compareBytes(file.lower, end) < 0) && isBelowUpper(file, start);
 }
 
-/** Returns the place of the first file of Current whose upper bound is above `key`. */
-export function firstReaching(current: readonly FileEntry[], key: Uint8Array): number {
-  let low = 0;
-  let high = current.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isBelowUpper(current[middle] as FileEntry, key)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
-
 /** Tells whether `key` lies at or above the lower bound of the file. */
 export function isFromLower(file: Pick<FileEntry, 'lower'>, key: Uint8Array): boolean {
   return compareBytes(file.lower, key) <= 0;
@@ -41,17 +28,4 @@ export function isFromLower(file: Pick<FileEntry, 'lower'>, key: Uint8Array): bo
 /** Tells whether `key` lies below the upper bound of the file. */
 export function isBelowUpper(file: Pick<FileEntry, 'upper'>, key: Uint8Array): boolean {
   return file.upper === undefined || compareBytes(key, file.upper) < 0;
-}
-
-/**
- * Returns the files of Current that may meet the interval, by bisection: a scan of a few rows must not look at every file.
- * Bounds of Current are in order, lower and upper ones; shortening keeps them so.
- */
-export function currentWithin(
-  current: readonly FileEntry[],
-  { start, end }: KeyInterval,
-): readonly FileEntry[] {
-  if (end !== undefined) return current.slice(...spanOf(current, { lower: start, upper: end }));
-  const first = firstReaching(current, start);
-  return first === 0 ? current : current.slice(first);
 }

@@ -10,7 +10,7 @@
  */
 import { EMPTY_BYTES, intersectIntervals, isEmptyInterval, keyInterval, keySuccessor } from '@clortho/base';
 import type { VersionGroup, VersionRules } from '@clortho/compaction';
-import { currentWithin } from './file-bounds.ts';
+import { currentWithin } from './fences.ts';
 import type { Gap, KnownGaps } from './known-gaps.ts';
 import { expiredFloor } from './read-time.ts';
 import { type ShardRange, wantedOf } from './shard-cursor.ts';

@@ -16,7 +16,7 @@ import { compareBounds } from '@clortho/compaction';
 import { type Edit, type FamilyFiles, type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
 import { editsSince, type StoreView } from '../view/store-view.ts';
-import { firstReaching, isFromLower } from './file-bounds.ts';
+import { fencesOf } from './fences.ts';
 
 /** The commits on a family's part of a shard, along all states of its files. */
 export interface Commits {
@@ -59,8 +59,8 @@ export class Lineages {
   /** Returns a timestamp above which the newest commit on a key, if there is one, shows in delta or has expired. */
   mergedUpTo(files: FamilyFiles, key: Uint8Array): number {
     const { mergedUpTo, byFile } = this.#of(files);
-    const at = firstReaching(files.current, key);
-    const isInFile = at < byFile.length && isFromLower(files.current[at] as FileEntry, key);
+    const at = fencesOf(files.current).firstHolding(key);
+    const isInFile = at >= 0 && at < byFile.length;
     return isInFile ? (byFile[at] as number) : mergedUpTo;
   }
 

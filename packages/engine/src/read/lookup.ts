@@ -19,7 +19,8 @@ import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } 
 import type { Family } from '../catalog/family.ts';
 import { OPENINGS_AHEAD_MAX, type Tables } from '../view/tables.ts';
 import { EarlySeeks } from './early-seeks.ts';
-import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
+import { fencesOf } from './fences.ts';
+import { holdsKey, isFromLower } from './file-bounds.ts';
 import { byLastEnd } from './history-order.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownRow, KnownRows } from './known-rows.ts';
@@ -255,7 +256,7 @@ export class Lookup {
     const { tables, folds, family, files, time } = this.#open();
     if (!tables.mayReadEarly || folds.has(family, this.#key, this.#hash, time.asOf)) return;
     const count = Math.min(EARLY_PER_ASKED * this.#asked, OPENINGS_AHEAD_MAX);
-    const first = firstReaching(files.current, this.#key);
+    const first = fencesOf(files.current).firstReaching(this.#key);
     const next: FileEntry[] = [];
     for (let at = this.#next; at <= this.#tier.length && next.length < count; at += 1) {
       const file = this.#tier[at] ?? files.current[first];
@@ -326,7 +327,7 @@ export class Lookup {
   /** Sets the tier to current, from the first file whose upper bound is above the key. */
   #enterCurrent(current: readonly FileEntry[]): void {
     this.#tier = current;
-    this.#next = firstReaching(current, this.#key);
+    this.#next = fencesOf(current).firstReaching(this.#key);
     this.#sorted = true;
   }
 

@@ -14,7 +14,8 @@ import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, FoundRow, NEVER, PUT, ROW, type Step } from '@clortho/sst';
 import { isWorthIndexing } from '../view/hash-index.ts';
 import type { Tables } from '../view/tables.ts';
-import { firstReaching, holdsKey, isFromLower } from './file-bounds.ts';
+import { fencesOf } from './fences.ts';
+import { holdsKey, isFromLower } from './file-bounds.ts';
 
 /** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
 const FOUND_IN_A_ROW = 8;
@@ -88,10 +89,11 @@ export class PlainLookup {
 
   #findInCurrent(current: readonly FileEntry[], key: Uint8Array, hash: Hash64): Outcome {
     let step: Outcome = END;
+    const first = fencesOf(current).firstHolding(key);
     // Bounds that were shortened may overlap.
-    for (let at = firstReaching(current, key); step === END && at < current.length; at += 1) {
+    for (let at = first; step === END && at >= 0 && at < current.length; at += 1) {
       const file = current[at] as FileEntry;
-      if (!isFromLower(file, key)) break;
+      if (at > first && !isFromLower(file, key)) break;
       step = this.#findIn(file, key, hash, this.#doubt === 0);
     }
     this.#doubt = step === ROW || step === INDEXED ? Math.max(0, this.#doubt - 1) : FOUND_IN_A_ROW;

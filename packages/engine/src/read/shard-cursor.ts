@@ -18,14 +18,8 @@ import type { FileEntry } from '@clortho/manifest';
 import { type BlockCursor, NEVER, type NeededTimes, type Sst, type SstCursor, type Turn } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Tables } from '../view/tables.ts';
-import {
-  currentWithin,
-  cursorWithin,
-  firstReaching,
-  isBelowUpper,
-  isFromLower,
-  overlaps,
-} from './file-bounds.ts';
+import { currentWithin, fencesOf } from './fences.ts';
+import { cursorWithin, isBelowUpper, isFromLower, overlaps } from './file-bounds.ts';
 import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { type FileCursors, LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
@@ -92,7 +86,7 @@ export class ShardRange implements FileCursors {
     const { current, delta } = this.target.files;
     if (this.#limit === undefined || this.pruning !== undefined) return interval;
     const from = reverse ? end : start;
-    const file = current[from === undefined ? current.length - 1 : firstReaching(current, from)];
+    const file = current[from === undefined ? current.length - 1 : fencesOf(current).firstReaching(from)];
     if (
       file === undefined ||
       file.rows - deletedBy(delta) < NEAR_LIMITS * this.#limit ||
