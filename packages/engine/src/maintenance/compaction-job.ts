@@ -133,7 +133,7 @@ export async function runMerge(
       );
       // The output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
       const isWanted = tier !== 'history' && 2 * bytesNear >= bytesRead;
-      const isKept = isWanted && context.tables.keep(entry, bytes, bytesOf(kept));
+      const isKept = isWanted && context.tables.keep(entry, bytes, bytesOf(kept), plan.inputs);
       if (isKept) kept.push(entry);
       const isHeld = tier !== 'history' && (await succession.add(entry, bytes));
       if (content !== undefined) return [whole];

@@ -20,6 +20,8 @@ import type { MergeRead, StoredFile, StoredFiles, VanishedFile } from './stored-
 
 /** Files up to this part of the budget of open files are kept whole when they were written here. */
 const WHOLE_FRACTION = 1 / 8;
+/** Without readers, no more than this of a merged run on this machine: V8 collects all garbage whenever array buffers have grown by 8 MB. */
+const UNREAD_BYTES_MAX = 1024 * 1024;
 /** How much a scan reads at once in the end. */
 const READ_AHEAD_BYTES_MAX = 1024 * 1024;
 /** Files are opened ahead only while fewer than so many are being opened. */
@@ -188,13 +190,21 @@ export class Tables implements Shareholder {
   }
 
   /**
-   * Keeps the output of a merge near, after `keptBytes` of others: on disk, if there is a cache, and a small one in memory. It is not opened. Returns whether
+   * Keeps the output of a merge of `inputs` near, after `keptBytes` of others: on disk, if there is a cache, and a small one in memory. It is not opened. Returns whether
    * `bytes` is held on to: then it must not change any more, and may be empty once the file is forgotten.
    */
-  keep(file: FileEntry, bytes: Uint8Array, keptBytes: number): boolean {
+  keep(
+    file: FileEntry,
+    bytes: Uint8Array,
+    keptBytes: number,
+    inputs: readonly Pick<FileEntry, 'id'>[],
+  ): boolean {
     const isOnDisk = this.#context.files.keep(file, bytes);
+    const allBytes = keptBytes + bytes.length;
     // On this machine a large merge writes small files, and all of them would fill the budget.
-    if (this.isLocal && !this.#isSmall(keptBytes + bytes.length)) return isOnDisk;
+    if (this.isLocal && !this.#isSmall(allBytes)) return isOnDisk;
+    const isLargeRun = file.tier === 'delta' && allBytes > UNREAD_BYTES_MAX;
+    if (this.isLocal && isLargeRun && !this.#hasReaders(inputs)) return isOnDisk;
     return this.#keepWhole(file, bytes, isOnDisk) || isOnDisk;
   }
 
@@ -399,6 +409,11 @@ export class Tables implements Shareholder {
 
   #bytesOf(shares: number): number {
     return Math.ceil((this.#context.cacheBytes / SHARES) * shares);
+  }
+
+  /** Tells whether one of these files was read, or more than a few blocks of others. */
+  #hasReaders(files: readonly Pick<FileEntry, 'id'>[]): boolean {
+    return this.#blocks.stats().bytes > UNREAD_BYTES_MAX || files.some((file) => this.isRead(file));
   }
 
   #isSmall(bytes: number): boolean {

@@ -1,0 +1,59 @@
+/** A merged run of some MiB stays in memory for readers, or where it would take requests to read it again. */
+import { describe, expect, it, vi } from 'vitest';
+import { NOT_RESIDENT, open, type Store } from '../../src/index.ts';
+import { newBackends } from '../support/backends.ts';
+import { noise } from '../support/noise.ts';
+
+const MIB = 1024 * 1024;
+/** One more than are left alone. */
+const COMMITS = 7;
+const ROWS = 8;
+
+interface Case {
+  readonly isLocal?: boolean;
+  readonly commitBytes?: number;
+  /** Is called after the first commit. */
+  readonly use?: (store: Store) => Promise<unknown>;
+}
+
+/** Returns a store whose commits were merged into one run of delta. */
+async function withMergedRun({ isLocal = true, commitBytes = MIB / 2, use }: Case): Promise<Store> {
+  const { objects, registers } = newBackends();
+  const store = await open('memory:', {
+    objects: { ...objects, isLocal },
+    registers,
+    tuning: { threads: 0 },
+  });
+  for (let commit = 0; commit < COMMITS; commit += 1) {
+    const keys = Array.from({ length: ROWS }, (_, row) => `${row}/${commit}`);
+    await store.write(keys.map((key, row) => ({ type: 'put', key, value: noise(row, commitBytes / ROWS) })));
+    if (commit === 0) await use?.(store);
+  }
+  await vi.waitUntil(async () => (await store.stats()).compaction.jobs > 0, { timeout: 60_000, interval: 1 });
+  return store;
+}
+
+async function readOtherFamily(store: Store): Promise<void> {
+  const other = await store.createFamily('other');
+  await other.put('key', noise(1, 2 * MIB));
+  await other.get('key');
+}
+
+describe('a merged run', () => {
+  it('is left to the disk by a handle that only writes, and read from there', async () => {
+    await using store = await withMergedRun({});
+    expect((await store.stats()).openFiles.bytes).toBeLessThan(MIB);
+    expect(store.peek('3/3')).toBe(NOT_RESIDENT);
+    expect(await store.get('3/3')).toEqual(noise(3, MIB / 2 / ROWS));
+  });
+
+  it.each<[string, Case]>([
+    ['one of its inputs was read', { use: (store) => store.get('0/0') }],
+    ['other files were read', { use: readOtherFamily }],
+    ['it is small', { commitBytes: MIB / 8 }],
+    ['it lies on another machine', { isLocal: false }],
+  ])('stays in memory if %s', async (_, given) => {
+    await using store = await withMergedRun(given);
+    expect(store.peek('3/3')).toBeInstanceOf(Uint8Array);
+  });
+});
