@@ -87,15 +87,19 @@ export function rowsheet(entries: number, keys: 'bytes' | 'text', seed: number):
     entries,
     redraw,
     numberAt: (place) => order[place] as number,
-    rows: (from, to) =>
-      Array.from({ length: Math.min(to, entries) - from }, (_, at) => {
-        const start = (from + at) * ROW_BYTES;
+    // Within the measured time: `Array.from` would take a quarter longer.
+    rows(from, to) {
+      const rows: Row[] = [];
+      for (let place = from; place < Math.min(to, entries); place += 1) {
+        const start = place * ROW_BYTES;
         const middle = start + KEY_BYTES;
-        return {
+        rows.push({
           key: keys === 'bytes' ? sheet.subarray(start, middle) : sheet.toString('latin1', start, middle),
           value: sheet.subarray(middle, start + ROW_BYTES),
-        };
-      }),
+        });
+      }
+      return rows;
+    },
   };
 }
 
