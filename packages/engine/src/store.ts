@@ -46,9 +46,10 @@ import type {
 import type { Catalog } from './catalog/catalog.ts';
 import type { StoreRecord } from './catalog/record.ts';
 import { BackPressure } from './commit/back-pressure.ts';
-import { type CommitRequest, Committer } from './commit/committer.ts';
+import { Committer } from './commit/committer.ts';
 import { conditionOf, readEarly } from './commit/condition.ts';
 import { HeadRoom } from './commit/head-room.ts';
+import type { CommitRequest } from './commit/pending.ts';
 import { FamilyHandle } from './family-handle.ts';
 import { finishesWithin } from './finishes-within.ts';
 import { parseBatch } from './input/batch.ts';
@@ -182,7 +183,6 @@ export class Store {
       keeper,
       tables: this.#tables,
       known: this.#known,
-      time: record.time,
       blockBytes,
       heads: this.#heads,
       queueBytes: options.queueBytes ?? 64 * MIB,

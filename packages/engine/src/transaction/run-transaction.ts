@@ -22,7 +22,8 @@ import {
 } from '@clortho/base';
 import type { CallOptions, Operation, Timestamp, WriteResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
-import type { CommitRequest, Committer } from '../commit/committer.ts';
+import type { Committer } from '../commit/committer.ts';
+import type { CommitRequest } from '../commit/pending.ts';
 import { copyOptions } from '../input/known-options.ts';
 import { ownedTime, timestampOf } from '../input/time.ts';
 import { Pace } from '../pace.ts';

@@ -111,7 +111,7 @@ export const GARBAGE_MUTANTS: readonly Mutant[] = [
         replace: 'if (stale !== undefined && edit.timestamp < 0)',
       },
       {
-        file: 'engine/dist/commit/committer.js',
+        file: 'engine/dist/commit/uploader.js',
         find: 'const fits = entry.id >= floor && isInHead',
         replace: 'const fits = isInHead',
       },

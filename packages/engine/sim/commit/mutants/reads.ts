@@ -1,7 +1,7 @@
 /** Broken rules of transactions, times, snapshots and reads. */
 import type { Mutant } from './mutant.ts';
 
-const COMMITTER = 'engine/dist/commit/committer.js';
+const SWAPPER = 'engine/dist/commit/swapper.js';
 const SNAPSHOT = 'engine/dist/snapshot/snapshot.js';
 const KNOWN_ROWS = 'engine/dist/read/known-rows.js';
 const PLAIN_LOOKUP = 'engine/dist/read/plain-lookup.js';
@@ -22,7 +22,7 @@ export const READ_MUTANTS: readonly Mutant[] = [
     name: 'a transaction swaps only the shards that it wrote',
     edits: [
       {
-        file: COMMITTER,
+        file: SWAPPER,
         find: '[...writes, ...raises]',
         replace: '[...writes]',
       },
@@ -31,14 +31,14 @@ export const READ_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a transaction does not raise the floor of what it read',
-    edits: [{ file: COMMITTER, find: 'patch: { floor: timestamp }', replace: 'patch: {}' }],
+    edits: [{ file: SWAPPER, find: 'patch: { floor: timestamp }', replace: 'patch: {}' }],
     runsMax: 600,
   },
   {
     name: 'a transaction raises the floor of what it read without a check that it has not moved',
     edits: [
       {
-        file: COMMITTER,
+        file: SWAPPER,
         find: 'const prepared = await this.#prepare(view, written, reads, token, timestamp);',
         replace: `const all = await this.#prepare(view, written, reads, token, timestamp);
         const shardsWritten = new Set([...written.keys()].map((position) => stateAt(view, position).head.shard));
@@ -46,7 +46,7 @@ export const READ_MUTANTS: readonly Mutant[] = [
         const prepared = all?.filter(({ shard }) => shardsWritten.has(shard));`,
       },
       {
-        file: COMMITTER,
+        file: SWAPPER,
         find: "if ((await swapHeads(manifest, prepared)) === 'lost')",
         replace: `for (let isRaised = false; !isRaised; ) {
             const { shards } = await keeper.refresh();
@@ -65,7 +65,7 @@ export const READ_MUTANTS: readonly Mutant[] = [
     name: 'a transaction commits without looking at its reads again',
     edits: [
       {
-        file: COMMITTER,
+        file: SWAPPER,
         find: 'await condition(view, timestamp);',
         replace: '',
       },

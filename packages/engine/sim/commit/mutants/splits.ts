@@ -3,7 +3,7 @@ import type { Mutant } from './mutant.ts';
 
 const COLLECTOR = 'engine/dist/maintenance/collect-garbage.js';
 const SPLIT = 'manifest/dist/split-shard.js';
-const COMMITTER = 'engine/dist/commit/committer.js';
+const UPLOADER = 'engine/dist/commit/uploader.js';
 
 /** See the module. */
 export const SPLIT_MUTANTS: readonly Mutant[] = [
@@ -44,7 +44,7 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     name: 'rows of a shard that was split are left behind',
     edits: [
       {
-        file: COMMITTER,
+        file: UPLOADER,
         find: 'const moved = kept.length === uploads.length ? [] : group;',
         replace: 'const moved = [];',
       },

@@ -1,0 +1,141 @@
+/**
+ * Batches that wait for a commit, and which of them share one.
+ *
+ *     outside ──room──► [ a b c │ d │ e f ] ──take──► group ──encoded──► its room is released
+ *
+ * Invariants:
+ * - Accepted bytes are bounded: beyond the limit `submit` waits, and no later batch overtakes one that does.
+ * - Batches that name their timestamp or carry conditions are a group of their own.
+ */
+import { abortable, type Budget, budget } from '@clortho/base';
+import type { WriteResult } from '../api.ts';
+import { type CommitRequest, isAborted, notCommitted, Pending, withoutAborted } from './pending.ts';
+
+/** The bytes after which a group takes no further batch. */
+const GROUP_BYTES_MAX = 32 * 1024 * 1024;
+
+/** See the module. */
+export class CommitQueue {
+  readonly #room: Budget;
+  readonly #abandoned: AbortSignal;
+  readonly #onArrival: () => void;
+  #queue: Pending[] = [];
+  /** Batches that were given up since the queue was last rid of them. */
+  #aborts = 0;
+
+  /** Has room for `bytesMax`, and takes nothing once `abandoned` has aborted. */
+  constructor(bytesMax: number, abandoned: AbortSignal, onArrival: () => void) {
+    this.#room = budget(bytesMax);
+    this.#abandoned = abandoned;
+    this.#onArrival = onArrival;
+  }
+
+  /** What was accepted and waits, in order. */
+  get batches(): readonly Pending[] {
+    return this.#queue;
+  }
+
+  /** Of those, and of the ones that were taken and not released. */
+  get bytes(): number {
+    return this.#room.used;
+  }
+
+  /** How many more wait for room. */
+  get outside(): number {
+    return this.#room.waiting;
+  }
+
+  /** Accepts a batch once there is room, and returns its outcome. */
+  submit(request: CommitRequest): Promise<WriteResult> {
+    const { batch, signal } = request;
+    let pending: Pending | undefined;
+    const committed = new Promise<WriteResult>((resolve, reject) => {
+      const own = new Pending(request, resolve, reject);
+      pending = own;
+      this.#room.take(batch.bytes, signal, () => this.#admit(own))?.catch(reject);
+    });
+    return abortable(committed, signal, () => pending?.isSent !== true && this.#noteAbort());
+  }
+
+  /** Returns the batches of which the next group is made, and drops those that were given up. */
+  next(): readonly Pending[] {
+    this.#dropAborted();
+    return this.#queue[0]?.isLetThrough === true
+      ? this.#queue.filter(({ isLetThrough }) => isLetThrough)
+      : this.#queue;
+  }
+
+  /** Takes what waits, up to the size of a group. */
+  takeGroup(): Pending[] {
+    const group: Pending[] = [];
+    let bytes = 0;
+    const isLetThrough = this.#queue[0]?.isLetThrough;
+    for (const pending of this.#queue) {
+      const { batch } = pending;
+      if (group.length > 0 && (pending.isAlone || bytes + batch.bytes > GROUP_BYTES_MAX)) break;
+      if (pending.isLetThrough !== isLetThrough) break;
+      bytes += batch.bytes;
+      group.push(pending);
+      if (pending.isLast || pending.isAlone) break;
+    }
+    this.#queue = this.#queue.slice(group.length);
+    return group;
+  }
+
+  /** Puts a group of several batches back in front, to be taken as two. */
+  putBackHalved(group: readonly Pending[]): void {
+    (group[(group.length >> 1) - 1] as Pending).isLast = true;
+    this.#queue = [...group, ...this.#queue];
+  }
+
+  /** Gives up the room of batches that left the queue. */
+  release(batches: readonly Pending[]): void {
+    this.#room.give(batches.reduce((sum, { batch }) => sum + batch.bytes, 0));
+  }
+
+  /** Fails some batches with `error` and lets the others through; returns whether there are any. */
+  refuse(isRefused: (pending: Pending) => boolean, error: unknown): boolean {
+    const refused: Pending[] = [];
+    const left: Pending[] = [];
+    for (const pending of this.#queue) (isRefused(pending) ? refused : left).push(pending);
+    for (const pending of left) pending.isLetThrough = true;
+    const areLeft = left.length > 0;
+    this.#queue = left;
+    // Lets those in who wait for room: they come behind, and were not looked at.
+    this.release(refused);
+    for (const pending of refused) pending.reject(error);
+    return areLeft;
+  }
+
+  /** Lets go of all batches, whose callers are told nothing. Who waits for room is let in by this. */
+  clear(): void {
+    this.release(this.#queue.splice(0));
+  }
+
+  #admit(pending: Pending): void {
+    if (this.#abandoned.aborted) {
+      this.release([pending]);
+      pending.reject(notCommitted());
+      return;
+    }
+    this.#queue.push(pending);
+    this.#onArrival();
+  }
+
+  /** What was given up leaves the queue before it is most of it, also while a commit hangs: a batch takes far more memory than its bytes. */
+  #noteAbort(): true {
+    this.#aborts += 1;
+    if (2 * this.#aborts > this.#queue.length) this.#dropAborted();
+    return true;
+  }
+
+  /** Who has gone keeps neither places nor room from others. */
+  #dropAborted(): void {
+    this.#aborts = 0;
+    const aborted = this.#queue.filter(isAborted);
+    if (aborted.length === 0) return;
+    this.#queue = withoutAborted(this.#queue);
+    // Lets those in who wait for room, behind the others.
+    this.release(aborted);
+  }
+}

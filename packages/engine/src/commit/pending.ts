@@ -1,0 +1,76 @@
+/** A batch between the call that wrote it and its outcome. */
+import { ClorthoError } from '@clortho/base';
+import type { WriteResult } from '../api.ts';
+import type { ParsedBatch } from '../input/batch.ts';
+import type { StoreView } from '../view/store-view.ts';
+import type { Condition } from './condition.ts';
+
+/** What a batch asks of its commit. */
+export interface CommitRequest {
+  readonly batch: ParsedBatch;
+  /** The commit timestamp, with external time. */
+  readonly timestamp?: number | undefined;
+  /** The shards of a view that the batch depends on: none may change before it commits, nor below it after. */
+  readonly reads?: ((view: StoreView) => ReadonlySet<number>) | undefined;
+  /** Throws unless the batch may commit on top of `view`; asked again after every lost race. */
+  readonly condition?: Condition | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** A batch on its way to its outcome. */
+export class Pending implements CommitRequest {
+  readonly batch: ParsedBatch;
+  readonly timestamp: CommitRequest['timestamp'];
+  readonly reads: CommitRequest['reads'];
+  readonly condition: CommitRequest['condition'];
+  readonly signal: CommitRequest['signal'];
+  readonly resolve: (result: WriteResult) => void;
+  readonly reject: (error: unknown) => void;
+  /** Must not share a group with others. */
+  isAlone: boolean;
+  /** Ends the group that it is part of: a larger one could not be committed as a whole. */
+  isLast = false;
+  /** Waited for places that are not its own: it goes before those who came later, in groups without them. */
+  isLetThrough = false;
+  /** Once it is part of what is sent, only the outcome can tell its caller. */
+  isSent = false;
+
+  /** `resolve` and `reject` tell its caller. */
+  constructor(request: CommitRequest, resolve: Pending['resolve'], reject: Pending['reject']) {
+    this.batch = request.batch;
+    this.timestamp = request.timestamp;
+    this.reads = request.reads;
+    this.condition = request.condition;
+    this.signal = request.signal;
+    this.isAlone = request.timestamp !== undefined || request.condition !== undefined;
+    this.resolve = resolve;
+    this.reject = reject;
+  }
+}
+
+/** Tells whether the caller of a batch was told nothing yet: an abort counts until the batch is sent. */
+export function isWaitedFor(pending: Pending): boolean {
+  return pending.isSent || !isAborted(pending);
+}
+
+/** Returns the batches that still want to be committed; the others are told that they were aborted. */
+export function withoutAborted(group: readonly Pending[]): Pending[] {
+  for (const { signal, reject } of group) if (signal?.aborted) reject(abortReason(signal));
+  return group.filter((pending) => !isAborted(pending));
+}
+
+/** Tells whether the caller of a batch has given up. */
+export function isAborted({ signal }: Pending): boolean {
+  return signal?.aborted === true;
+}
+
+/** Returns the error of a batch that was abandoned before it was sent. */
+export function notCommitted(): ClorthoError {
+  return new ClorthoError('CLORTHO_UNAVAILABLE', 'the store was closed before the batch was committed');
+}
+
+function abortReason(signal: AbortSignal): ClorthoError {
+  return new ClorthoError('CLORTHO_ABORTED', 'the write was aborted before its commit', {
+    cause: signal.reason,
+  });
+}
