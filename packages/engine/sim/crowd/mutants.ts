@@ -42,7 +42,7 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     'compaction on demand ends at a file that came damaged',
-    'engine/dist/maintenance/compactor.js',
+    'engine/dist/maintenance/compact-on-demand.js',
     '!startsOverFor(error, restarts)',
     'true',
   ),

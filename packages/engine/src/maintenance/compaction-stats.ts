@@ -37,14 +37,16 @@ export interface CompactionCounts {
   readonly rowsWritten: number;
 }
 
+/** Those of jobs that came to an end; failures are counted by the background. */
+export type JobCounts = Omit<CompactionCounts, 'failures'>;
+
 /** The counters at the beginning. */
-export const NO_COUNTS: CompactionCounts = {
+export const NO_COUNTS: JobCounts = {
   jobs: 0,
   partial: 0,
   drops: 0,
   moves: 0,
   lost: 0,
-  failures: 0,
   bytesRead: 0,
   bytesWritten: 0,
   rowsRead: 0,
@@ -52,10 +54,7 @@ export const NO_COUNTS: CompactionCounts = {
 };
 
 /** Returns the counters after a job; `undefined` stands for one that was lost. */
-export function countJob(
-  counts: CompactionCounts,
-  result: JobResult | 'drop' | 'move' | undefined,
-): CompactionCounts {
+export function countJob(counts: JobCounts, result: JobResult | 'drop' | 'move' | undefined): JobCounts {
   if (result === undefined) return { ...counts, lost: counts.lost + 1 };
   if (result === 'drop') return { ...counts, drops: counts.drops + 1 };
   if (result === 'move') return { ...counts, moves: counts.moves + 1 };
