@@ -338,3 +338,21 @@ describe('a conditional put', () => {
     await Promise.all(stores.map((store) => store.close()));
   });
 });
+
+it('an operation keeps its value although the getter of its family writes another', async () => {
+  await using store = await open('memory:');
+  const others: Promise<unknown>[] = [];
+  await store.write([
+    {
+      type: 'put',
+      key: 'key',
+      value: 'own',
+      get family() {
+        others.push(store.put('other', 'odd'));
+        return undefined;
+      },
+    },
+  ]);
+  await Promise.all(others);
+  expect(await store.get('key')).toEqual(new TextEncoder().encode('own'));
+});

@@ -100,30 +100,32 @@ class BatchParser implements ParsedBatch {
   add(operation: Operation): void {
     if (typeof operation !== 'object' || operation === null) refuse('an object', operation);
     if (this.#last === undefined || this.#hasNewName(operation)) checkNames(operation, 'operation');
-    if (operation.type === 'deleteRange') {
-      this.#addRange(operation);
+    // Before the value: a getter may write, too, and the bytes of a text last only until then.
+    const { type, family: name } = operation;
+    if (type === 'deleteRange') {
+      this.#addRange(operation, name);
       return;
     }
-    const kind = kindOf(operation.type);
+    const kind = kindOf(type);
     const key = keyBytes(operation.key);
-    const given = operation.type === 'del' ? undefined : operation.value;
+    const given = type === 'del' ? undefined : operation.value;
     const value = kind === DELETE ? EMPTY_BYTES : valueBytes(given as Bytes);
-    const target = this.#target(operation.family, key.length + value.length);
+    const target = this.#target(name, key.length + value.length);
     target.push(kind, key, value);
     const { family } = target;
     const operator = kind === MERGE ? requireOperator(family) : family.operator;
     if (operator !== undefined && given !== undefined) checkValue(operator, given);
     if (!hasCondition(operation)) return;
-    if (operation.type !== 'put') refuseCondition();
+    if (type !== 'put') refuseCondition();
     this.#expect(family, key, operation);
   }
 
-  #addRange(operation: Extract<Operation, { type: 'deleteRange' }>): void {
+  #addRange(operation: Extract<Operation, { type: 'deleteRange' }>, name: string | undefined): void {
     const start = keyBytes(operation.start, 'start');
     const end = keyBytes(operation.end, 'end');
     const order = compareBytes(start, end);
     if (order > 0) throw new ClorthoError('CLORTHO_INVALID', 'the range is inverted: start > end');
-    const target = this.#target(operation.family, start.length + end.length);
+    const target = this.#target(name, start.length + end.length);
     if (order < 0) target.pushRange(start, end);
     if (hasCondition(operation)) refuseCondition();
   }
