@@ -411,7 +411,7 @@ export class Tables implements Shareholder {
     return Math.ceil((this.#context.cacheBytes / SHARES) * shares);
   }
 
-  /** Tells whether one of these files was read, or more than a few blocks of others. */
+  /** Tells whether one of these files was read, or more than a few blocks of others are cached. */
   #hasReaders(files: readonly Pick<FileEntry, 'id'>[]): boolean {
     return this.#blocks.stats().bytes > UNREAD_BYTES_MAX || files.some((file) => this.isRead(file));
   }

@@ -1,4 +1,5 @@
 /** A merged run of some MiB stays in memory for readers, or where it would take requests to read it again. */
+import { systemClock } from '@clortho/base';
 import { describe, expect, it, vi } from 'vitest';
 import { NOT_RESIDENT, open, type Store } from '../../src/index.ts';
 import { newBackends } from '../support/backends.ts';
@@ -22,6 +23,8 @@ async function withMergedRun({ isLocal = true, commitBytes = MIB / 2, use }: Cas
   const store = await open('memory:', {
     objects: { ...objects, isLocal },
     registers,
+    // However slow the machine is, the store does not come to rest and merge more.
+    clock: { ...systemClock, monotonic: () => 0 },
     tuning: { threads: 0 },
   });
   for (let commit = 0; commit < COMMITS; commit += 1) {
@@ -45,6 +48,12 @@ describe('a merged run', () => {
     expect((await store.stats()).openFiles.bytes).toBeLessThan(MIB);
     expect(store.peek('3/3')).toBe(NOT_RESIDENT);
     expect(await store.get('3/3')).toEqual(noise(3, MIB / 2 / ROWS));
+  });
+
+  it('that was left to the disk is in memory again once it is in base', async () => {
+    await using store = await withMergedRun({});
+    await store.compact();
+    expect(store.peek('3/3')).toBeInstanceOf(Uint8Array);
   });
 
   it.each<[string, Case]>([
