@@ -1,5 +1,5 @@
 /** Memory goes to rows or to blocks as it saves requests, and answers stay what they were. */
-import { randomBelow, seededRandom } from '@clortho/base';
+import { randomBelow, seededRandom, systemClock } from '@clortho/base';
 import { expect, it } from 'vitest';
 import { type OpenOptions, open, type ReadOptions, type Store } from '../src/index.ts';
 import { text } from './support/answers.ts';
@@ -25,6 +25,8 @@ async function newPair(isLocal = false) {
   const options: OpenOptions = {
     objects: { ...hookedObjects(objects, () => {}), isLocal },
     registers,
+    // Which reads share a turn, and so a request, must not depend on the speed of the machine.
+    clock: { ...systemClock, monotonic: () => 0 },
     compaction: 'manual',
     time: 'external',
     refreshMs: 1e9,
