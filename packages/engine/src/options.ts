@@ -210,6 +210,9 @@ export interface Tuning {
   readonly bytesPerSecond?: number | undefined;
   /** Files from a commit of at least this size, with keys of their own, go into base without a merge, unless a filter has to see them; 8 MiB. */
   readonly moveBytes?: number | undefined;
-  /** Worker threads of compaction; one less than there are processors, 3 at most. Zero compacts on the caller's thread. */
+  /**
+   * Worker threads of compaction that this store has to itself; zero compacts on the caller's thread. By default the stores of a process
+   * share theirs: three for each, and one less than there are processors for all. One whose merges load a module of yours has its own.
+   */
   readonly threads?: number | undefined;
 }

@@ -13,12 +13,30 @@ import type { WorkerOutcome, WorkerTask } from './wire.ts';
 
 /** A thread ends after so long without a merge. */
 export const IDLE_MS = 30_000;
+/** The heap of a thread, unless another is asked for. */
+export const HEAP_MIB = 512;
 
 /** A thread that still loads is waited for so long before it is ended, and looked at so often. */
 const LOAD_MS_MAX = 2000;
 const LOOK_MS = 5;
 
 type Task = Parameters<TaskQueue['push']>[0];
+
+/** Where merges are sent. */
+export interface Threads {
+  /** Tells whether a thread is there that merges need not wait for. */
+  readonly isReady: boolean;
+  /**
+   * Has a thread carry out a task, once one has room. Rejects only if the thread dies, or cannot be made.
+   *
+   * @throws {NoThreads} if none has ever come up.
+   */
+  run(task: WorkerTask): Promise<WorkerOutcome>;
+  /** Starts a thread, unless one is there or on its way. Rejects as {@link run} does. */
+  summon(): Promise<void>;
+  /** Ends the threads; what waits is rejected. */
+  end(): Promise<void>;
+}
 
 /** No thread has come up: the merge was not begun. */
 export class NoThreads extends Error {
@@ -61,7 +79,7 @@ class Waiting implements TaskQueue {
 }
 
 /** See the module. */
-export class MergeThreads {
+export class MergeThreads implements Threads {
   readonly #pool: Piscina<WorkerTask | undefined, WorkerOutcome>;
   readonly #waiting: Waiting;
   readonly #onDeath: () => void;
@@ -121,7 +139,6 @@ export class MergeThreads {
     });
   }
 
-  /** Tells whether a thread is there that merges need not wait for. */
   get isReady(): boolean {
     return this.#up.some(({ destroyed }) => !destroyed);
   }
@@ -131,16 +148,10 @@ export class MergeThreads {
     return this.#pool.threads.length === 0 && this.#waiting.size > 0;
   }
 
-  /**
-   * Has a thread carry out a task, once one has room. Rejects only if the thread dies, or cannot be made.
-   *
-   * @throws {NoThreads} if none has ever come up.
-   */
   run(task: WorkerTask): Promise<WorkerOutcome> {
     return this.#send(task);
   }
 
-  /** Starts a thread, unless one is there or on its way. Rejects as {@link run} does. */
   async summon(): Promise<void> {
     if (this.#pool.threads.length === 0) await this.#send(undefined);
   }
@@ -166,7 +177,6 @@ export class MergeThreads {
     return this.#up.length > 0 || this.#failure === undefined ? error : new NoThreads(this.#failure);
   }
 
-  /** Ends the threads; what waits is rejected. */
   async end(): Promise<void> {
     const isLoading = (): boolean =>
       this.#pool.threads.length > this.#up.filter(({ destroyed }) => !destroyed).length;

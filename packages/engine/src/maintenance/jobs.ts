@@ -110,7 +110,8 @@ export class Jobs {
     this.#pins = new KnownPins(context.held, this.#clock);
     // Or the runs that wait for the large merges would be what reads have to look at.
     const mergesPerThread = Math.ceil((tuning.jobs ?? JOBS_MAX) / threads);
-    this.#pool = threads === 0 ? undefined : compactionPool({ threads, mergesPerThread });
+    const shared = tuning.threads === undefined;
+    this.#pool = threads === 0 ? undefined : compactionPool({ threads, mergesPerThread, shared });
     const pool = this.#pool;
     const run: MergeRunner = (job, io, options) =>
       pool?.run(job, io, options) ?? executeMerge(job, io, { ...options, clock: this.#clock });
@@ -161,7 +162,7 @@ export class Jobs {
     for (const resume of waiting) resume();
   }
 
-  /** Waits for the merges that threads have, and ends these. */
+  /** Waits for the merges that threads have, and ends those that no other store uses. */
   closePool(): Promise<void> | undefined {
     return this.#pool?.close();
   }
