@@ -5,7 +5,8 @@
  * - What is in use stays within the limit; only an amount above the whole limit gets more, once nothing else is in use.
  * - Nobody is overtaken: a small amount waits behind a large one. Who was aborted while waiting holds up no one.
  */
-import { abortedError, addAbortListener, removeAbortListener, throwIfAborted } from './abort.ts';
+import { throwIfAborted } from './abort.ts';
+import { WaitingLine } from './waiting-line.ts';
 
 /** See the module. */
 export interface Budget {
@@ -24,79 +25,34 @@ export interface Budget {
   give(amount: number): void;
 }
 
-/** A link of the queue. No `Set`: to find the first of one takes longer with each that has left it. */
-interface Waiter {
-  readonly amount: number;
-  readonly admit: () => void;
-  before: Waiter | undefined;
-  behind: Waiter | undefined;
-}
-
 /** Returns a budget of which nothing is in use. */
 export function budget(limit: number): Budget {
   let used = 0;
   let isAdmitting = false;
-  let waiting = 0;
-  let first: Waiter | undefined;
-  let last: Waiter | undefined;
-  const join = (waiter: Waiter): void => {
-    if (last === undefined) first = waiter;
-    else last.behind = waiter;
-    last = waiter;
-    waiting += 1;
-  };
-  const leave = (waiter: Waiter): void => {
-    const { before, behind } = waiter;
-    if (before === undefined) first = behind;
-    else before.behind = behind;
-    if (behind === undefined) last = before;
-    else behind.before = before;
-    waiting -= 1;
-  };
   const hasRoom = (amount: number): boolean => used === 0 || used + amount <= limit;
   const admit = (): void => {
     if (isAdmitting) return; // Who gives back on entering makes room for the next round of this loop.
     isAdmitting = true;
-    for (let waiter = first; waiter !== undefined && hasRoom(waiter.amount); waiter = first) {
-      leave(waiter);
-      used += waiter.amount;
-      waiter.admit();
+    for (let amount = line.next; amount !== undefined && hasRoom(amount); amount = line.next) {
+      used += amount;
+      line.admit();
     }
     isAdmitting = false;
   };
+  const line = new WaitingLine<number>(admit);
   return {
     get used() {
       return used;
     },
     get waiting() {
-      return waiting;
+      return line.length;
     },
     take(amount, signal, enter) {
       throwIfAborted(signal);
-      if (waiting === 0 && hasRoom(amount)) {
-        used += amount;
-        enter?.();
-        return undefined;
-      }
-      return new Promise((resolve, reject) => {
-        const onAbort = (): void => {
-          leave(waiter);
-          reject(abortedError(signal));
-          admit();
-        };
-        const waiter: Waiter = {
-          amount,
-          admit: () => {
-            removeAbortListener(signal, onAbort);
-            enter?.();
-            resolve();
-          },
-          before: last,
-          behind: undefined,
-        };
-        join(waiter);
-        addAbortListener(signal, onAbort);
-      });
+      if (line.length > 0 || !hasRoom(amount)) return line.wait(amount, signal, enter);
+      used += amount;
+      enter?.();
+      return undefined;
     },
     give(amount) {
       used -= amount;

@@ -63,4 +63,5 @@ export { allSteps, eachInSteps, type Steps } from './steps.ts';
 export { endTricklingAnswers, type RequestHandler } from './trickling.ts';
 export { unfilledMemory } from './unfilled-memory.ts';
 export { decodeVarint, encodeVarint, VARINT_BYTES_MAX, varintBytes } from './varint.ts';
+export { WaitingLine } from './waiting-line.ts';
 export { zipf } from './zipf.ts';

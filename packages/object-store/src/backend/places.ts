@@ -11,7 +11,7 @@
  *   Lanes that have equally many take turns.
  * - Nobody waits while a place is free.
  */
-import { abortedError, addAbortListener, removeAbortListener, throwIfAborted } from '@clortho/base';
+import { throwIfAborted, WaitingLine } from '@clortho/base';
 
 /** The lane of all requests but gets. */
 export const NO_GET: unique symbol = Symbol('no get');
@@ -27,35 +27,16 @@ class Requests {
   placed = 0;
   /** When it began, or last gave up a place. */
   turn: number;
-  readonly waiting = new Set<() => void>();
+  readonly waiting = new WaitingLine();
 
   constructor(turn: number) {
     this.turn = turn;
   }
 
-  /** Resolves once it has a place. */
-  wait(signal: AbortSignal | undefined): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const admit = (): void => {
-        removeAbortListener(signal, onAbort);
-        resolve();
-      };
-      const onAbort = (): void => {
-        this.waiting.delete(admit);
-        reject(abortedError(signal));
-      };
-      this.waiting.add(admit);
-      addAbortListener(signal, onAbort);
-    });
-  }
-
-  /** Gives a place to the first that waits. */
+  /** Gives a place to the first that waits; there is one. */
   admit(): void {
-    const [first] = this.waiting;
-    if (first === undefined) return;
-    this.waiting.delete(first);
     this.placed += 1;
-    first();
+    this.waiting.admit();
   }
 }
 
@@ -80,7 +61,7 @@ export function places(count: number): InPlace {
       own.placed += 1;
     }
     try {
-      await (isFree ? undefined : own.wait(signal));
+      await (isFree ? undefined : own.waiting.wait(undefined, signal));
       try {
         return await task();
       } finally {
@@ -89,7 +70,7 @@ export function places(count: number): InPlace {
         handOn();
       }
     } finally {
-      if (own.placed + own.waiting.size === 0 && lanes.get(lane) === own) lanes.delete(lane);
+      if (own.placed + own.waiting.length === 0 && lanes.get(lane) === own) lanes.delete(lane);
     }
   };
 }
@@ -97,7 +78,7 @@ export function places(count: number): InPlace {
 function neediest(lanes: Iterable<Requests>): Requests | undefined {
   let best: Requests | undefined;
   for (const lane of lanes) {
-    if (lane.waiting.size === 0) continue;
+    if (lane.waiting.length === 0) continue;
     if (best === undefined || (lane.placed - best.placed || lane.turn - best.turn) < 0) best = lane;
   }
   return best;
