@@ -6,16 +6,12 @@
  */
 import { pooledCopy } from '@clortho/base';
 import { findKey } from '../column/find-key.ts';
-import { decodeIntegers, integerAt, sumOf } from '../column/integers.ts';
+import { decodeIntegers, integerAt, StoredIntegers, sumOf } from '../column/integers.ts';
 import { SCRATCH, scratchNumbers } from '../column/scratch.ts';
-import { decodeTimestamps } from '../column/timestamps.ts';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
 import { MERGE, PUT, type Row, type RowKind } from '../row.ts';
 import { corruptSection, type Section, takeVarint } from '../section.ts';
 
-const timestampRoom = (count: number): Float64Array => scratchNumbers(SCRATCH.timestamps, count);
-const endRoom = (count: number): Float64Array => scratchNumbers(SCRATCH.ends, count);
-const kindRoom = (count: number): Float64Array => scratchNumbers(SCRATCH.kinds, count);
 const valueRoom = (count: number): Float64Array => scratchNumbers(SCRATCH.valueLengths, count);
 
 /** What is known of a block before it is read. */
@@ -38,9 +34,9 @@ export function pickVersions(
 ): Row[] {
   const rows = takeVarint(section, section.bytes.length);
   if (rows !== expected.rows) throw corruptSection(section, 'rows are not those of the index');
-  const timestamps = decodeTimestamps(section, rows, expected.timestamp, timestampRoom);
-  const ends = decodeTimestamps(section, rows, undefined, endRoom);
-  const kinds = decodeIntegers(section, rows, PUT, MERGE, kindRoom);
+  const timestamps = new StoredIntegers(section, rows);
+  const ends = new StoredIntegers(section, rows);
+  const kinds = new StoredIntegers(section, rows);
   const valueLengths = decodeIntegers(section, rows, 0, VALUE_BYTES_MAX, valueRoom);
   const [first, end] = findKey(section, rows, KEY_BYTES_MAX, key);
   const { bytes, offset } = section;
@@ -48,15 +44,15 @@ export function pickVersions(
     throw corruptSection(section, 'values are not the rest of the block');
   const versions: Row[] = [];
   let row = first;
-  while (row < end && integerAt(timestamps, row) > asOf) row += 1;
+  while (row < end && timestampAt(timestamps, row, expected) > asOf) row += 1;
   for (let start = offset + sumOf(valueLengths, 0, row); row < end; row += 1) {
-    const kind = integerAt(kinds, row) as RowKind;
+    const kind = kinds.at(row, PUT, MERGE) as RowKind;
     const next = start + integerAt(valueLengths, row);
     const value = pooledCopy(bytes, start, next);
     versions.push({
       key,
-      timestamp: integerAt(timestamps, row),
-      endTimestamp: integerAt(ends, row),
+      timestamp: timestampAt(timestamps, row, expected),
+      endTimestamp: ends.at(row),
       kind,
       value,
     });
@@ -64,4 +60,9 @@ export function pickVersions(
     start = next;
   }
   return versions;
+}
+
+/** The column of a file that stores no timestamps holds zeros. */
+function timestampAt(column: StoredIntegers, row: number, { timestamp }: ExpectedBlock): number {
+  return timestamp === undefined ? column.at(row) : timestamp + column.at(row, 0, 0);
 }

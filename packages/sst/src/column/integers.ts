@@ -90,16 +90,39 @@ export function decodeIntegers(
   return { values, constant: 0 };
 }
 
-/**
- * Passes over a column of `count` numbers and returns how many bytes each of them takes: 0 to 8.
- *
- * @throws {ClorthoError} `CLORTHO_CORRUPT`.
- */
-export function skipIntegers(section: Section, count: number): number {
-  const head = takeHead(section);
-  const width = head & 15;
-  takeBytes(section, (head >>> 4) + width * count);
-  return width;
+/** A column that is left as it is stored, for whoever wants a few of its numbers. */
+export class StoredIntegers {
+  /** How many bytes each number takes: 0 to 8. */
+  readonly width: number;
+  readonly #section: Section;
+  readonly #base: number;
+  readonly #start: number;
+
+  /**
+   * Passes over a column of `count` numbers.
+   *
+   * @throws {ClorthoError} `CLORTHO_CORRUPT`.
+   */
+  constructor(section: Section, count: number) {
+    const head = takeHead(section);
+    this.#section = section;
+    this.width = head & 15;
+    this.#base = readNumber(section.bytes, takeBytes(section, head >>> 4), head >>> 4);
+    this.#start = takeBytes(section, this.width * count);
+  }
+
+  /**
+   * Returns the number of a row that there is.
+   *
+   * @throws {ClorthoError} `CLORTHO_CORRUPT` unless it is an integer in `[least, most]`.
+   */
+  at(index: number, least: number = Number.MIN_SAFE_INTEGER, most: number = Number.MAX_SAFE_INTEGER): number {
+    const delta = readNumber(this.#section.bytes, this.#start + index * this.width, this.width);
+    const number = this.#base + delta;
+    if (Number.isSafeInteger(delta) && Number.isInteger(number) && number >= least && number <= most)
+      return number;
+    throw corruptSection(this.#section, 'number out of bounds');
+  }
 }
 
 /** Returns the number of row `index`. */

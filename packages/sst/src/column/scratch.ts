@@ -10,9 +10,6 @@ export const SCRATCH = {
   valueLengths: 0,
   bundleLengths: 1,
   suffixLengths: 2,
-  timestamps: 3,
-  ends: 4,
-  kinds: 5,
 } as const;
 
 const arrays = Object.values(SCRATCH).map(() => new Float64Array(0));

@@ -10,7 +10,7 @@
  * - The columns tile the block: their sizes add up to its raw bytes.
  */
 import { INTEGER_COLUMNS } from '../block/integer-columns.ts';
-import { skipIntegers } from '../column/integers.ts';
+import { StoredIntegers } from '../column/integers.ts';
 import { BUNDLE_ROWS, decodeKeys, type Keys } from '../column/keys.ts';
 import { KEY_BYTES_MAX } from '../limits.ts';
 import { type Section, takeVarint } from '../section.ts';
@@ -55,12 +55,12 @@ export function walkBlock(section: Section): WalkedBlock {
   };
   const rows = takeVarint(section, section.bytes.length);
   end('rowCount');
-  for (const name of INTEGER_COLUMNS) end(name, skipIntegers(section, rows));
+  for (const name of INTEGER_COLUMNS) end(name, new StoredIntegers(section, rows).width);
   const ahead: Section = { ...section };
   const keys = decodeKeys(ahead, rows, KEY_BYTES_MAX);
   takeVarint(section, KEY_BYTES_MAX);
-  end('keyPrefixes', skipIntegers(section, Math.ceil(rows / BUNDLE_ROWS)));
-  end('keySuffixes', skipIntegers(section, rows));
+  end('keyPrefixes', new StoredIntegers(section, Math.ceil(rows / BUNDLE_ROWS)).width);
+  end('keySuffixes', new StoredIntegers(section, rows).width);
   section.offset = ahead.offset;
   end('keyBytes');
   section.offset = section.bytes.length;

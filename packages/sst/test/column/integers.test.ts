@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeIntegers, encodeIntegers, integerAt } from '../../src/column/integers.ts';
+import { decodeIntegers, encodeIntegers, integerAt, StoredIntegers } from '../../src/column/integers.ts';
 import { ByteSink } from '../../src/sink.ts';
 import { sectionOf } from '../support/section.ts';
 
@@ -34,6 +34,43 @@ describe('an integer column', () => {
         const column = decodeIntegers(sectionOf(encode(numbers)), numbers.length, LEAST, MOST);
         expect(numbers.map((_, index) => integerAt(column, index))).toEqual(numbers);
       }),
+    );
+  });
+
+  it('gives single numbers as it is stored', () => {
+    fc.assert(
+      fc.property(fc.oneof(columnArbitrary, fc.array(fc.maxSafeInteger())), (numbers) => {
+        const section = sectionOf(encode(numbers));
+        const column = new StoredIntegers(section, numbers.length);
+        expect(section.offset).toBe(section.bytes.length);
+        expect(numbers.map((_, index) => column.at(index))).toEqual(numbers);
+      }),
+    );
+  });
+
+  it('refuses a single number where decoding does, whatever the bytes are', () => {
+    const orCode = (read: () => number): unknown => {
+      try {
+        return read() + 0; // No negative zero.
+      } catch (error) {
+        return (error as { code?: string }).code;
+      }
+    };
+    const bounds = fc.constantFrom<[number, number]>([LEAST, MOST], [0, 2]);
+    fc.assert(
+      fc.property(
+        fc.nat(9),
+        fc.nat(9),
+        fc.uint8Array({ minLength: 12, maxLength: 16 }),
+        bounds,
+        (width, baseBytes, rest, [least, most]) => {
+          const bytes = Uint8Array.of(width | (baseBytes << 4), ...rest);
+          expect(orCode(() => new StoredIntegers(sectionOf(bytes), 1).at(0, least, most))).toBe(
+            orCode(() => integerAt(decodeIntegers(sectionOf(bytes), 1, least, most), 0)),
+          );
+        },
+      ),
+      { numRuns: 3000 },
     );
   });
 
