@@ -28,6 +28,7 @@ test.each([
   ['peers', ['--peers', 'typo']],
   ['peers', ['--from', 'typo']],
   ['steady', ['--rows', 'typo']],
+  ['turns', ['--only', 'get', '--against', './typo']],
 ])('%s %j is refused in one line', (name, words) => {
   const stderr = expect.stringMatching(/^.*typo.*\(see --help\)\n$/);
   expect(run(name, ...words)).toMatchObject({ status: 2, stderr });

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { systemClock } from '@clortho/base';
-import { givenOptions, orRefuse, refuse } from '../report/command-line.ts';
+import { givenOptions, orRefuse, positive, refuse } from '../report/command-line.ts';
 import { machineKind } from '../report/machine.ts';
 import { progressLines } from '../report/progress.ts';
 import { withTemporaryFolder } from '../workload/temporary-folder.ts';
@@ -105,12 +105,6 @@ function write(found: Results): void {
   writeFileSync(join(folder, 'peers.md'), renderPage(found, machineKind(), day));
   writeFileSync(join(folder, 'peers.json'), renderJson(found, machineKind(), day));
   writeFileSync(join(folder, 'peers.svg'), renderPicture(found));
-}
-
-function positive(name: string, text: string): number {
-  const value = Number(text);
-  if (Number.isFinite(value) && value > 0) return value;
-  return refuse(`--${name} is a number above zero: ${text}`);
 }
 
 function namesOf(all: readonly { readonly name: string }[]): string {

@@ -84,8 +84,9 @@ export function renderPage(results: Results, machine: string, day: string): stri
 /** Returns the run and its judgements as JSON. */
 export function renderJson(results: Results, machine: string, day: string): string {
   const judgements = judge(results);
+  const withoutSpans = (name: string, value: unknown): unknown => (name === 'span' ? undefined : value);
   const facts = { machine, day, command: commandOf(results), missed: missed(judgements) };
-  return `${JSON.stringify({ ...facts, ...results, judgements }, undefined, 2)}\n`;
+  return `${JSON.stringify({ ...facts, ...results, judgements }, withoutSpans, 2)}\n`;
 }
 
 /** Returns the rates as a picture. */

@@ -1,4 +1,7 @@
 /** The stores that are compared, Clortho first. */
+import { existsSync } from 'node:fs';
+import { isAbsolute, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { CloudStore } from './cloud/modelled-cloud.ts';
 import type { Driver, Opening } from './driver.ts';
 import { loadPeer, whyNotLoaded } from './load-peer.ts';
@@ -147,11 +150,21 @@ export const PEERS: readonly Peer[] = [
   },
 ];
 
-/** Returns the peer of that name. */
+/** Returns the peer of that name. An absolute path names the Clortho of another checkout, which has to be built. */
 export function peerNamed(name: string): Peer {
+  if (isAbsolute(name)) return checkout(name);
   const peer = PEERS.find((candidate) => candidate.name === name);
   if (peer === undefined) throw new Error(`no such peer: ${name}`);
   return peer;
+}
+
+/** Only its driver and its engine are taken: the callers are those of this checkout. */
+function checkout(root: string): Peer {
+  const path = join(root, 'packages/bench/dist/peers/drivers/clortho.js');
+  if (!existsSync(path)) throw new Error(`no checkout that is built: ${root}`);
+  const driver = async (): Promise<Open> =>
+    ((await import(pathToFileURL(path).href)) as { openClortho: Open }).openClortho;
+  return { name: root, persistent: true, hasPast: true, driver };
 }
 
 /** A peer that is left out, and why. */

@@ -28,3 +28,10 @@ export function refuse(problem: string): never {
   process.stderr.write(`${problem} (see --help)\n`);
   return process.exit(2);
 }
+
+/** Returns the number that an option was given, or refuses it. */
+export function positive(name: string, text: string): number {
+  const value = Number(text);
+  if (Number.isFinite(value) && value > 0) return value;
+  return refuse(`--${name} is a number above zero: ${text}`);
+}

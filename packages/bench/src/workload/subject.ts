@@ -16,6 +16,8 @@ import { fileURLToPath } from 'node:url';
 export interface Subject<Outcome> {
   /** Lets it work once, at what `request` names if it does several things. One round at a time. */
   round(request?: string): Promise<Outcome>;
+  /** Stops all its threads where they are, or lets them go on; POSIX only. */
+  signal(signal: 'SIGSTOP' | 'SIGCONT'): void;
   /** Waits for its end. */
   end(): Promise<void>;
 }
@@ -45,6 +47,7 @@ export async function startSubject<Outcome>(
       child.send(request);
       return ((await answer(child, answerMsMost)) ?? undefined) as Outcome;
     },
+    signal: (signal) => void child.kill(signal),
     async end() {
       if (child.connected) child.disconnect();
       const timer = killLater(child, answerMsMost);

@@ -9,5 +9,8 @@ export const KEEP_NOTHING_MS = 1;
 /** Batches in flight while a store is loaded. */
 export const LOAD_IN_FLIGHT = 8;
 
-/** A store that takes longer for all rows is measured with fewer. */
+/** A store that takes longer for all rows, and longer than {@link ROUNDS_MOST} rounds, is measured with fewer. */
 export const ROUND_SECONDS_MOST = 12;
+
+/** A round that takes longer than so many of those that were asked for, warm-up included, is not done again. */
+export const ROUNDS_MOST = 8;

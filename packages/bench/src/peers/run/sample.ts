@@ -1,5 +1,6 @@
 /** What a round came to, and the measuring of it. */
 import { existsSync, readFileSync } from 'node:fs';
+import { machineMs, type Span } from '../../workload/spans.ts';
 import type { CloudRequests } from '../cloud/modelled-cloud.ts';
 
 /** One round of one workload. */
@@ -15,6 +16,8 @@ export interface Sample {
   readonly stolenMs?: number | undefined;
   /** What the process gave the disk; `undefined` where the system does not count it. */
   readonly bytesWritten: number | undefined;
+  /** When it was measured. */
+  readonly span?: Span | undefined;
   /** What it asked of the modelled cloud, if it was there. */
   readonly cloud?: CloudUse;
 }
@@ -49,15 +52,16 @@ export async function measured(work: () => Promise<number>): Promise<Sample> {
   const stolenBefore = stolenTicks();
   const longestStretch = watchLoop();
   const cpu = process.cpuUsage();
-  const began = performance.now();
+  const began = machineMs();
   const ops = await work();
-  const seconds = (performance.now() - began) / 1000;
+  const ended = machineMs();
   const { user, system } = process.cpuUsage(cpu);
   // A turn of the loop, so that the last stretch counts.
   await new Promise((resolve) => setTimeout(resolve, 2));
   const stallMs = longestStretch();
   return {
-    value: ops / seconds,
+    value: (1000 * ops) / (ended - began),
+    span: { began, ended },
     cpuMicrosPerOp: (user + system) / Math.max(1, ops),
     rssBytes: process.memoryUsage.rss(),
     stallMs,
