@@ -212,7 +212,7 @@ export interface Tuning {
   readonly moveBytes?: number | undefined;
   /**
    * Worker threads of compaction that this store has to itself; zero compacts on the caller's thread. By default the stores of a process
-   * share theirs: three for each, and one less than there are processors for all. One whose merges load a module of yours has its own.
+   * share theirs: three for each, and one less than there are processors for all. The README says which stores do not share.
    */
   readonly threads?: number | undefined;
 }

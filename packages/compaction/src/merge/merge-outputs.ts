@@ -95,17 +95,17 @@ export class MergeOutputs {
 
   /**
    * Copies rows from the current one on, for as long as the rules leave them as they are, no file has to end before them, and
-   * they are not too many: rows that are alone of their key, as most are in most merges. Returns how many; what the last
+   * they are not too many: rows that are alone of their key, as most are in most merges. Returns how much, until the next call; what the last
    * move came to is `cursor.step`.
    */
-  copyLone(cursor: MergingCursor<InputCursor>): number {
+  copyLone(cursor: MergingCursor<InputCursor>): Pick<ChosenRows, 'length' | 'bytes'> {
     const main = this.#main;
-    if (!this.#copiesLone || main.endsBefore(cursor)) return 0;
     const chosen = this.#chosen;
     chosen.clear();
+    if (!this.#copiesLone || main.endsBefore(cursor)) return chosen;
     cursor.chooseLone(chosen, this.#isBase ? AT_THE_END : undefined, main.fenceAbove(cursor));
     if (chosen.length > 0) main.appendChosen(chosen);
-    return chosen.length;
+    return chosen;
   }
 
   /** Appends a block of a merge of blocks. Returns whether its file is full: it ends with the key in progress. */

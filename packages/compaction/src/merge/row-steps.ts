@@ -11,8 +11,9 @@ import type { MergeOutput } from './merge-job.ts';
 import type { MergeOutputs } from './merge-outputs.ts';
 import type { MergeSteps } from './merge-steps.ts';
 
-/** The clock is read once per so many rows. */
+/** The clock is read once per so many rows, or bytes of them. */
 const ROWS_PER_LOOK = 256;
+const BYTES_PER_LOOK = 128 * 1024;
 
 /** See the module. */
 export class RowSteps implements MergeSteps {
@@ -38,9 +39,12 @@ export class RowSteps implements MergeSteps {
   advance(): 'rows' | 'blocked' | MergeOutput {
     const cursor = this.#cursor;
     const group = this.#group;
-    for (const until = this.read + ROWS_PER_LOOK; this.read < until && !this.isAtEnd; ) {
+    const until = this.read + ROWS_PER_LOOK;
+    for (let bytes = 0; this.read < until && bytes < BYTES_PER_LOOK && !this.isAtEnd; ) {
       if (this.#step === ROW && !group.begun) {
-        this.read += this.#outputs.copyLone(cursor);
+        const lone = this.#outputs.copyLone(cursor);
+        this.read += lone.length;
+        bytes += lone.bytes;
         this.#step = cursor.step;
       }
       if (!this.#isComplete) {
@@ -52,6 +56,7 @@ export class RowSteps implements MergeSteps {
       }
       const full = this.#outputs.takeFull(group);
       if (full !== undefined) return full;
+      bytes += group.bytesPassed;
       this.#outputs.add(group);
       this.read += group.length;
       group.clear();

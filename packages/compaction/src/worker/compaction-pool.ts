@@ -28,7 +28,8 @@ export interface CompactionPoolOptions {
   /**
    * Whether to use the threads of all pools that say so, `threads × mergesPerThread` merges at a time. Those are one less than there are
    * processors at most, have the default heap, and end with the last such pool. A pool takes threads of its own from its first merge on that
-   * loads a user's module or has thousands of range deletes, and after one whose thread died. Default `false`.
+   * has an operator, a user's module, a slower codec than LZ4 or thousands of range deletes, and after one whose thread died.
+   * Default `false`.
    */
   readonly shared?: boolean | undefined;
 }
@@ -138,21 +139,25 @@ function isPlainData(job: MergeJob): boolean {
   return !isOperator && !isFilter && !(job.collectors ?? []).some((collector) => 'create' in collector);
 }
 
-/** Tells whether a merge may run beside those of other pools: a user's function may never return, or end its thread. */
-function isHarmless(job: MergeJob): boolean {
-  const { operator, filter, collectors = [] } = job;
-  if ([operator, filter, ...collectors].some((one) => typeof one === 'object' && 'module' in one))
+/**
+ * Tells whether the size of a merge says how long it takes. A user's function may never return, or end its thread; what operands are folded to
+ * may be far more than they; and other codecs than LZ4 make far more of a few bytes.
+ */
+function isPredictable({ operator, filter, collectors = [], writer }: MergeJob): boolean {
+  const { codec = 'lz4' } = writer ?? {};
+  if (operator !== undefined || filter !== undefined || collectors.some((one) => 'module' in one))
     return false;
-  return sumOf(job, 'rangeDeletes') <= SHARED_RANGE_DELETES_MAX;
+  return codec === 'lz4' || codec === 'none';
 }
 
-/** Tells whether a merge is no more work than a size says, whatever its rows are: other codecs than LZ4 make far more of a few bytes. */
+/** Tells whether a merge may run beside those of other pools. */
+function isHarmless(job: MergeJob): boolean {
+  return isPredictable(job) && sumOf(job, 'rangeDeletes') <= SHARED_RANGE_DELETES_MAX;
+}
+
+/** Tells whether a merge is no more work than a size says, whatever its rows are. */
 function isWithin(job: MergeJob, most: Size): boolean {
-  const { operator, filter, collectors = [], writer } = job;
-  const { codec = 'lz4' } = writer ?? {};
-  // A user's functions stay where they hold up nobody.
-  if (operator !== undefined || filter !== undefined || collectors.length > 0) return false;
-  if (codec !== 'lz4' && codec !== 'none') return false;
+  if (!isPredictable(job) || (job.collectors ?? []).length > 0) return false;
   const rows = sumOf(job, 'rows') + RANGE_DELETE_ROWS * sumOf(job, 'rangeDeletes');
   return sumOf(job, 'bytes') <= most.bytes && rows <= most.rows;
 }

@@ -297,6 +297,21 @@ describe('executeMerge', () => {
     expect(outputs).toEqual([]);
   });
 
+  it.each([4096, 256 * 1024])('can end a slice within 256 KiB of values of %i bytes', async (bytes) => {
+    const store = new FileStore();
+    store.commit(
+      1,
+      Array.from({ length: 2 ** 22 / bytes }, (_, index) => put(keyOf(index), 1, 'v'.repeat(bytes))),
+    );
+    let slices = 0;
+    const clock = { now: () => 0, monotonic: () => 0, sleep: async () => void (slices += 1) };
+    await executeMerge({ plan: planOf(store), writer: { codec: 'deflate' } }, store.io, {
+      clock,
+      sliceMs: 0,
+    });
+    expect(slices).toBeGreaterThanOrEqual(16);
+  });
+
   it('passes on what its inputs and outputs fail with', async () => {
     const store = filled(1, 10);
     const failure = new Error('no room');

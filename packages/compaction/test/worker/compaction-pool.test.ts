@@ -12,14 +12,29 @@ import {
   type MergeProgress,
   manualStrategy,
 } from '@clortho/compaction';
-import { PUT, type RowKind, Sst } from '@clortho/sst';
+import { MERGE, PUT, type RowKind, Sst } from '@clortho/sst';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { FileStore, rowsOf } from '../file-store.ts';
-import { filled } from './filled.ts';
 
 /** Threads are slow to start: the tests share them. */
 const shared = compactionPool({ threads: 2 });
 afterAll(() => shared.close());
+
+function filled(): { store: FileStore; job: MergeJob } {
+  const store = new FileStore();
+  for (const timestamp of [1, 2, 3]) {
+    const rows = Array.from({ length: 200 }, (_, index) => ({
+      key: encodeUtf8(`key-${String(index).padStart(5, '0')}`),
+      timestamp,
+      kind: timestamp === 1 ? (PUT as RowKind) : MERGE,
+      value: encodeUtf8(`${timestamp}`),
+    }));
+    store.commit(timestamp, rows);
+  }
+  const plan = manualStrategy()({ files: store.files, horizon: 3, pins: [], upper: 3 });
+  if (plan.kind !== 'merge') throw new Error('expected a merge');
+  return { store, job: { plan, operator: 'append', targetFileBytes: 2000, readAheadBytes: 4096 } };
+}
 
 async function outputsOf(pool: CompactionPool, store: FileStore, job: MergeJob): Promise<MergeOutput[]> {
   const outputs: MergeOutput[] = [];

@@ -4,14 +4,40 @@ import os from 'node:os';
 import type { Worker } from 'node:worker_threads';
 import { encodeUtf8 } from '@clortho/base';
 import type * as Compaction from '@clortho/compaction';
-import { type CompactionPool, type MergeIo, manualStrategy } from '@clortho/compaction';
+import {
+  type CompactionPool,
+  type MergeIo,
+  type MergeJob,
+  type MergePlan,
+  manualStrategy,
+} from '@clortho/compaction';
+import { PUT } from '@clortho/sst';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { FileStore } from '../file-store.ts';
-import { filled } from './filled.ts';
 
-const { store, job } = filled();
+const store = new FileStore();
+store.commit(
+  1,
+  Array.from({ length: 200 }, (_, row) => ({
+    key: Uint8Array.of(row),
+    timestamp: 1,
+    kind: PUT,
+    value: Uint8Array.of(row),
+  })),
+);
+/** With a collector it goes to a thread, however small it is. */
+const job: MergeJob = {
+  plan: planOf(store),
+  collectors: [{ type: 'bloom', name: 'all', column: { type: 'bytes', offset: 0, length: 1 } }],
+};
 const io: MergeIo = { open: store.io.open, emit: () => Promise.resolve() };
 let loads = 0;
+
+function planOf({ files }: FileStore): MergePlan {
+  const plan = manualStrategy()({ files, horizon: 1, pins: [], upper: 1 });
+  if (plan.kind !== 'merge') throw new Error('expected a merge');
+  return plan;
+}
 
 async function machineOf(processors: number) {
   const built = new URL(`../../dist/linked/index.js?load=${loads++}`, import.meta.url);
@@ -98,11 +124,26 @@ it("a user's module that ends its thread fails no merge of another pool", async 
   const { pool } = await machineOf(2);
   const innocent = hang(pool());
   await innocent.begun();
-  const operator = { module: 'data:text/javascript,process.exit(3)', export: 'bad', name: 'bad', version: 1 };
-  await expect(pool().run({ ...job, operator }, io)).rejects.toMatchObject({ code: 'CLORTHO_UNAVAILABLE' });
+  const deadly = { module: 'data:text/javascript,process.exit(3)', export: 'bad', name: 'bad', version: 1 };
+  await expect(pool().run({ ...job, collectors: [deadly] }, io)).rejects.toMatchObject({
+    code: 'CLORTHO_UNAVAILABLE',
+  });
   innocent.stop.abort();
   expect(await innocent.code).toBe('CLORTHO_ABORTED');
 });
+
+it.each<Partial<MergeJob>>([{ operator: 'append' }, { writer: { codec: 'deflate' } }])(
+  'a merge with %j, of which one key may take seconds, runs apart',
+  async (slow) => {
+    const { pool, living } = await machineOf(2);
+    await rowsOf(pool());
+    const apart = pool();
+    await apart.run({ ...job, ...slow }, io);
+    expect(living()).toBe(2);
+    await apart.close();
+    expect(living()).toBe(1);
+  },
+);
 
 it('thousands of range deletes are merged apart', async () => {
   const { pool, started } = await machineOf(2);
@@ -113,10 +154,8 @@ it('thousands of range deletes are merged apart', async () => {
     timestamp: 1,
   });
   deleted.commit(1, [], Array.from({ length: 5000 }, rangeAt));
-  const plan = manualStrategy()({ files: deleted.files, horizon: 1, pins: [], upper: 1 });
-  if (plan.kind !== 'merge') throw new Error('expected a merge');
   await rowsOf(pool());
-  await pool().run({ plan }, deleted.io);
+  await pool().run({ plan: planOf(deleted) }, deleted.io);
   expect(started).toHaveLength(2);
 });
 
