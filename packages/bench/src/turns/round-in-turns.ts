@@ -6,9 +6,8 @@
  *     B   ···███···███···███·████
  *
  * Invariants:
- * - Nobody stays stopped: not after a failure, nor when a signal ends this process.
+ * - Nobody stays stopped, not after a failure either.
  */
-import { onEndingSignal } from '../workload/ending-signal.ts';
 import { machineMs, type Span } from '../workload/spans.ts';
 import type { Subject } from '../workload/subject.ts';
 
@@ -27,10 +26,6 @@ export async function roundInTurns<Outcome>(
   request: string,
   first: number,
 ): Promise<Taken<Outcome>[]> {
-  const release = (): void => {
-    for (const subject of subjects) subject.signal('SIGCONT');
-  };
-  const forget = onEndingSignal(release);
   try {
     for (const subject of subjects) subject.signal('SIGSTOP');
     const rounds = subjects.map((subject) => ({
@@ -50,8 +45,7 @@ export async function roundInTurns<Outcome>(
     }
     return await all;
   } finally {
-    forget();
-    release();
+    for (const subject of subjects) subject.signal('SIGCONT');
   }
 }
 

@@ -4,7 +4,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 const cleanUps = new Set<() => void>();
 
-/** Has `cleanUp` called before a signal ends the process, as it would have without. Returns what takes that back. */
+/** Has `cleanUp` called before a signal ends the process, the latest first. Returns what takes that back. */
 export function onEndingSignal(cleanUp: () => void): () => void {
   if (cleanUps.size === 0) for (const signal of SIGNALS) process.on(signal, interrupt);
   cleanUps.add(cleanUp);

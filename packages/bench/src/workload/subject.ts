@@ -11,6 +11,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { onEndingSignal } from './ending-signal.ts';
 
 /** A running subject. */
 export interface Subject<Outcome> {
@@ -40,6 +41,11 @@ export async function startSubject<Outcome>(
   const module = fileURLToPath(new URL(path, base));
   const child = fork(module, [], { execArgv: [...execArgv], serialization: 'advanced' });
   const exited = once(child, 'exit');
+  // It may be stopped, or be writing to a folder that is removed next.
+  child.once(
+    'exit',
+    onEndingSignal(() => child.kill('SIGKILL')),
+  );
   child.send(setup);
   await answer(child, answerMsMost);
   return {
