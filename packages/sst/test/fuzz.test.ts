@@ -101,7 +101,7 @@ describe('a damaged or hostile file', { timeout: 120_000 }, () => {
   });
 
   it('gets no more scratch memory than was checked against the bound (case 11979 of seed 1)', () => {
-    expect(scratchNumbers(SCRATCH.kinds, 100_000)).toHaveLength(100_000);
+    expect(scratchNumbers(SCRATCH.valueLengths, 100_000)).toHaveLength(100_000);
   });
 
   it('has no block read whose index hides the newest versions of its last key (case 159570 of seed 61)', () => {
