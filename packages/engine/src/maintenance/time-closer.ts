@@ -9,12 +9,15 @@
  *   still for a round trip. A swap waits for one gap at most.
  * - No time is closed on a shard unless a read of that shard has asked for it.
  */
-import { ClorthoError, isClorthoError } from '@clortho/base';
+import { ClorthoError, EMPTY_BYTES, isClorthoError } from '@clortho/base';
 import { type ManifestContext, type ShardState, settledTimestamp } from '@clortho/manifest';
 import { SharedRounds } from '../shared-rounds.ts';
 import { type KeysRead, positionsOf, type StoreView, shardInterval } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { changeShards } from './change-shards.ts';
+
+/** All keys: a time is closed on every shard. */
+export const EVERYTHING: KeysRead = { start: EMPTY_BYTES, end: undefined };
 
 /** A time, and the keys for which it is to be closed. */
 interface Closing {

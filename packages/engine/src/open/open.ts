@@ -24,7 +24,8 @@ import { decodeStoreRecord, STORE_KEY, type StoreRecord } from '../catalog/recor
 import { Metrics } from '../metrics/metrics.ts';
 import { observedObjects, observedRegisters } from '../metrics/observed-backends.ts';
 import type { OpenOptions } from '../options.ts';
-import { Store, type StoreParts } from '../store.ts';
+import type { Opened } from '../parts.ts';
+import { Store } from '../store.ts';
 import { ViewKeeper } from '../view/view-keeper.ts';
 import { type Backends, openBackends } from './backends.ts';
 import { borrowed } from './borrowed.ts';
@@ -134,7 +135,7 @@ async function findStore(
 }
 
 async function openOn(
-  { backends, before }: Pick<StoreParts, 'backends' | 'before'>,
+  { backends, before }: Pick<Opened, 'backends' | 'before'>,
   known: FoundStore | undefined,
   options: OpenOptions,
   metrics: Metrics,
