@@ -38,7 +38,7 @@ export interface CommitterContext extends UploaderContext, SwapperContext {
 /** A group of fewer bytes does not begin while another is on its way. */
 const GATHER_BYTES_MAX = 64 * 1024;
 /** A small group waits for others to join it, turn by turn while some do, and no longer than this. */
-const GATHER_MS_MAX = 4;
+const GATHER_MS_MAX = 16;
 /** How often a lost race is tried again before the caller is told. */
 const RACES_MAX = 100;
 

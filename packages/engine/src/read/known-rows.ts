@@ -1,5 +1,5 @@
 /**
- * Values that were read lately, and when they are known to have been the truth: facts about the past, which never change.
+ * Values that were read or written lately, and when they are known to have been the truth: facts about the past, which never change.
  *
  *     key k      put 10 ........................ read at 20 ─────────▶ "k is this from 10 up to 20"
  *     read at 15                                                       answered
@@ -28,6 +28,7 @@ import { Lineages } from './lineages.ts';
 import { hasExpired, type ReadTime } from './read-time.ts';
 import { RecentKeys } from './recent-keys.ts';
 import { RowShares } from './row-shares.ts';
+import { TellingCredit } from './telling-credit.ts';
 import { mayExpire } from './time-of-read.ts';
 
 /** The mark of a row that was the truth after the last commit that we knew of then, … */
@@ -43,14 +44,6 @@ const MISSED_MAX = 2 ** 23;
 /** The part of the budget for filters of what was written. */
 const WRITTEN_FRACTION = 1 / 32;
 const SAMPLED_PER_SHARE = 256;
-/** We are told of files with so many rows, … */
-const ALWAYS_TOLD_ROWS = 1024;
-/** … of larger ones at so many rows for each read that met one here, which takes about as long as a lookup, … */
-const TOLD_PER_READ = 4;
-/** … and of no more than so many after reads have ended. */
-const CREDIT_MAX = 2 ** 17;
-/** Until then a commit holds its rows beside its files, outside of every budget. */
-const HELD_BYTES_MAX = 4 * 2 ** 20;
 
 /** A row where it lies in the cache, until the next call: `since` is the timestamp of its version. */
 export type KnownRow = Readonly<Pick<RowCache, 'since' | 'words' | 'valueStart' | 'valueEnd'>>;
@@ -77,8 +70,7 @@ export class KnownRows implements RowShareholder {
   /** Of the last keys that were read and not known, half of the hash, by the other half. */
   #missed: Uint32Array | undefined;
   readonly #written: RecentKeys;
-  /** Of how many rows of large files we may be told. */
-  #credit = 0;
+  readonly #credit = new TellingCredit();
   #hits = 0;
   #misses = 0;
 
@@ -180,6 +172,8 @@ export class KnownRows implements RowShareholder {
     if (this.curve.samples(high ^ space, weight))
       this.curve.note(high ^ space, weight, this.#versionOf(files, key, timestamp, time.asOf));
     this.costs.note(reads);
+    if (isPresent && timestamp > this.lineages.commitsOf(files).toldFrom)
+      this.#credit.noteSearch(files.delta, timestamp);
     const displaces = this.#rows.mayHold(low, high) ? !isPresent : this.#rows.isFull;
     // Misses of the past are told from those of the present.
     if (displaces && !this.#wasMissed(low, isPresent ? high : ~high)) return;
@@ -191,24 +185,23 @@ export class KnownRows implements RowShareholder {
   wants({ order, columns: { family, length: bytes } }: ReducedRows): boolean {
     // Without its filter, no read could tell whether a row is there.
     if (isLog(family) || (family.record.filter !== undefined && !family.hasFilter)) return false;
-    if (order.length <= ALWAYS_TOLD_ROWS) return true;
-    if (order.length > this.#credit || bytes > HELD_BYTES_MAX) return false;
-    this.#credit -= order.length;
-    return true;
+    return this.#credit.mayTell(order.length, bytes);
   }
 
-  /** Takes in the rows `[from, to)` of a commit of this process, which no view has yet. */
+  /** Takes in the rows `[from, to)` of a commit of this process, which no view has yet: those of keys that are here, or all while that pays. */
   tell(family: Family, rows: ReducedRows, from: number, to: number, timestamp: number): void {
     const { columns, order, kinds, values } = rows;
     const { bytes, keyStarts, keyEnds, valueEnds } = columns;
     const { number } = family.record;
+    // Where memory is short, a row that is pushed out may cost a request.
+    const keepsAll = this.#credit.mayKeep(to - from) && !this.#tables.isFull;
     for (let row = from; row < to; row += 1) {
       const operation = order[row] as number;
       const [keyStart, keyEnd] = [keyStarts[operation] as number, keyEnds[operation] as number];
       hashBytes(bytes, keyStart, keyEnd, this.#hash);
       const { low, high } = this.#hash;
       this.#written.add(low, high, timestamp);
-      if (!this.#rows.mayHold(low, high)) continue;
+      if (!keepsAll && !this.#rows.mayHold(low, high)) continue;
       const key = bytes.subarray(keyStart, keyEnd);
       const folded = values.get(operation);
       const [value, start, end] =
@@ -239,7 +232,7 @@ export class KnownRows implements RowShareholder {
     const space = family.record.number;
     const rows = this.#rows.find(space, key, hash.low | 0, hash.high | 0);
     if (rows === undefined || asOf < rows.since) return undefined;
-    if (this.#credit < CREDIT_MAX) this.#credit += TOLD_PER_READ;
+    this.#credit.noteHit();
     const isLater = asOf > rows.until;
     if (isLater && !this.#isStillNewest(rows, files, key, hash, passed)) return undefined;
     this.#hits += 1;
