@@ -132,6 +132,8 @@ export class MergeThreads implements Threads {
     pool.on('workerCreate', (thread) => {
       this.#up = [...this.#up.filter(({ destroyed }) => !destroyed), thread];
     });
+    // Nothing else is said of one that exits before it has a merge. It is still counted, and its error, if it has one, comes next.
+    pool.on('workerDestroy', () => queueMicrotask(onDeath));
     // Without a listener, it would end the process.
     pool.on('error', (error) => {
       this.#failure ??= error;

@@ -169,3 +169,10 @@ it('a pool whose merge was on a thread that died goes on apart, and the others t
   expect(await Promise.all([suspect, pool(), pool()].map(rowsOf))).toEqual([200, 200, 200]);
   expect(living()).toBe(2);
 });
+
+it('a thread that is ended from outside while it loads fails its merge, and is replaced', async () => {
+  const pool = (await machineOf(2)).pool({ shared: false });
+  process.once('worker', (worker) => void worker.terminate());
+  await expect(pool.run(job, io)).rejects.toMatchObject({ code: 'CLORTHO_UNAVAILABLE' });
+  expect((await pool.run(job, io)).rowsRead).toBe(200);
+});
