@@ -169,6 +169,20 @@ describe('a hash index', () => {
     expect(tables).toBe(3);
   });
 
+  it('is back soon where there is room again, however many small ones a full cache has taken back', () => {
+    const { cache, index, add } = newIndex(4 * MIB);
+    const [few, many] = [putsOf(100, 'v'), putsOf(8000, 'v'.repeat(600))];
+    for (let round = 0; round < 4; round += 1) {
+      add(few, 4096, 1500 * 4 ** round);
+      expect(index.stats.rows).toBeGreaterThan(0);
+      add(many, 32_768, 600);
+      expect(index.stats.rows).toBe(0);
+      cache.clear();
+    }
+    add(putsOf(20_000, 'v'), 4096, 8000);
+    expect(index.stats.rows).toBeGreaterThan(10_000);
+  });
+
   it('stays of use while files come and go, and grows with them', () => {
     const { cache, index, add, find } = newIndex(4 * MIB);
     const key = encodeUtf8(keyOf(7));

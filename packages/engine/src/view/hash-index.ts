@@ -30,7 +30,9 @@ export interface HashIndexStats {
 
 /** To index so many rows takes about as long as a search. */
 const ROWS_PER_SEARCH = 16;
-/** A table is not made before so many searches; four times as many after each that was taken back before it had paid. */
+/** A hit saves about half of one. */
+const ROWS_PER_HIT = ROWS_PER_SEARCH / 2;
+/** A table is not made before so many searches; four times as many after each of its size that was taken back before it had paid. */
 const PATIENCE_MIN = 1024;
 const PATIENCE_MAX = 2 ** 24;
 /** What a new table has for each row of the cache, and at least. */
@@ -60,7 +62,8 @@ export class HashIndex {
   /** Since the last table went. */
   #searches = 0;
   #hitsBefore = 0;
-  #patience = PATIENCE_MIN;
+  /** By {@link sizeOf}: a cache that fills takes back ever smaller tables, which says nothing of a large one once there is room again. */
+  readonly #patience = new Map<number, number>();
   /** How many rows the searches since the last block have paid for. */
   #credit = 0;
 
@@ -102,7 +105,7 @@ export class HashIndex {
     this.#credit += ROWS_PER_SEARCH;
     if (this.#credit < block.rows) return;
     this.#credit = 0;
-    if (!this.offer(file, block) && this.#searches >= this.#patience) this.#renew(block);
+    if (!this.offer(file, block)) this.#renew(block);
   }
 
   /** Indexes such a block without waiting for searches. Tells whether there was room for it. */
@@ -131,15 +134,22 @@ export class HashIndex {
     // Half is left for blocks to come, which would take all of it back.
     const slots = Math.floor(Math.min(wanted, SLOTS_MAX, (bytesMax - bytes) / 2 / SLOT_BYTES));
     const isBetter = slots >= SLOTS_MIN && (slots >= GROWTH_MIN * this.places.slots || this.places.isSpent);
-    const patience = this.#patience;
-    if (!isBetter || !this.#cache.lend(slots * SLOT_BYTES, () => this.#giveBack())) return;
-    this.#patience = patience; // The last one went for this one, not for blocks.
-    this.places = new RowPlaces(slots);
+    if (!isBetter || this.#searches < this.#patienceFor(slots)) return;
+    this.clear(); // The last one goes for this one, not for blocks.
+    if (this.#cache.lend(slots * SLOT_BYTES, () => this.#giveBack())) this.places = new RowPlaces(slots);
+  }
+
+  #patienceFor(slots: number): number {
+    return this.#patience.get(sizeOf(slots)) ?? PATIENCE_MIN;
   }
 
   #giveBack(): void {
-    const hasPaid = this.#hits - this.#hitsBefore > this.places.rows;
-    this.#patience = hasPaid ? PATIENCE_MIN : Math.min(PATIENCE_MAX, 4 * this.#patience);
+    const { slots, rows } = this.places;
+    const hasPaid = ROWS_PER_HIT * (this.#hits - this.#hitsBefore) > rows;
+    this.#patience.set(
+      sizeOf(slots),
+      hasPaid ? PATIENCE_MIN : Math.min(PATIENCE_MAX, 4 * this.#patienceFor(slots)),
+    );
     this.#hitsBefore = this.#hits;
     this.#searches = 0;
     this.clear();
@@ -149,6 +159,11 @@ export class HashIndex {
 /** Tells whether a file stays long enough for an index of it to pay: small ones of delta are merged before. */
 export function isWorthIndexing({ tier, rows }: Pick<FileEntry, 'tier' | 'rows'>): boolean {
   return tier === 'current' || rows >= FILE_ROWS_MIN;
+}
+
+/** Returns the same for tables between two powers of two. */
+function sizeOf(slots: number): number {
+  return Math.clz32(slots);
 }
 
 function longBefore(tick: number): number {
