@@ -43,7 +43,7 @@ export {
   type LogOptions,
   type MergeLimits,
 } from './strategy/options.ts';
-export { compareBounds, disjointChains } from './strategy/overlap.ts';
+export { compareBounds, compareUppers, disjointChains } from './strategy/overlap.ts';
 export {
   type CompactionState,
   type DropPlan,

@@ -1,4 +1,5 @@
 /** Many writers, several handles: atomicity, group commit, order, aborts, costs. */
+import { systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { type MergeOperator, type OpenOptions, open } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
@@ -69,6 +70,22 @@ describe('writers', () => {
     await Promise.all(Array.from({ length: 64 }, caller));
     expect(backends.registers.counters.swaps - swaps).toBeLessThanOrEqual(12);
     await store.close();
+  });
+
+  it('that come in every turn of a busy thread are gathered, and not for ever', async () => {
+    let nowMs = 0;
+    await using store = await open('memory:', {
+      ...quiet,
+      clock: { ...systemClock, monotonic: () => nowMs },
+    });
+    const waits: Promise<number>[] = [];
+    for (; nowMs < 200; nowMs += 1) {
+      const beganMs = nowMs;
+      for (const key of 'abc') waits.push(store.put(key, '').then(() => nowMs - beganMs));
+      await new Promise(setImmediate);
+    }
+    expect(Math.max(...(await Promise.all(waits)))).toBeLessThanOrEqual(20);
+    expect((await store.stats()).latencies.commit.count).toBeLessThan(20);
   });
 
   it('on one handle keep the order of their calls', async () => {

@@ -158,6 +158,7 @@ export async function runMerge(
   const stopRenewing = keeper.onChange(() => void outputs.renew(signal).catch(() => undefined));
   try {
     const result = await run(job, io, options);
+    succession.holdInputs();
     const added = await commitPlan(context, planned, family, plan, outputs, signal);
     if (added === undefined) return undefined;
     committed = added;

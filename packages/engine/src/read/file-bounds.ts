@@ -29,3 +29,8 @@ export function isFromLower(file: Pick<FileEntry, 'lower'>, key: Uint8Array): bo
 export function isBelowUpper(file: Pick<FileEntry, 'upper'>, key: Uint8Array): boolean {
   return file.upper === undefined || compareBytes(key, file.upper) < 0;
 }
+
+/** Tells whether `key` lies between the first and the last row of a file: bounds that were shortened may be those of all its neighbours. */
+export function spans({ summary }: Sst, key: Uint8Array): boolean {
+  return compareBytes(summary.minKey, key) <= 0 && compareBytes(key, summary.maxKey) <= 0;
+}

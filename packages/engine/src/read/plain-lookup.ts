@@ -4,18 +4,19 @@
  *     delta runs, newest first  ->  current         the first row of the key decides
  *
  * No versions are gathered and no cursor is moved; the row is left where it lies. Whatever needs more (an operand, a range delete, a
- * file or a block that has to be loaded) is left to `lookup.ts`.
+ * file or a block that has to be loaded) is left to `lookup.ts`. Right after a merge its inputs may still answer (`view/stand-ins.ts`).
  *
  * Invariants:
  * - Where it decides, it decides as `lookup.ts` does for the newest state, but that its row may have expired.
  */
 import type { Hash64 } from '@clortho/base';
-import type { FamilyFiles, FileEntry } from '@clortho/manifest';
-import { BLOCKED, END, FoundRow, NEVER, PUT, ROW, type Step } from '@clortho/sst';
+import type { CompactionFile } from '@clortho/compaction';
+import { BLOCKED, END, FoundRow, NEVER, PUT, ROW, type Sst, type Step } from '@clortho/sst';
 import { isWorthIndexing } from '../view/hash-index.ts';
+import type { LookupFiles } from '../view/stand-ins.ts';
 import type { Tables } from '../view/tables.ts';
 import { fencesOf } from './fences.ts';
-import { holdsKey, isFromLower } from './file-bounds.ts';
+import { holdsKey, isFromLower, spans } from './file-bounds.ts';
 
 /** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
 const FOUND_IN_A_ROW = 8;
@@ -32,9 +33,9 @@ export class PlainLookup {
   readonly #tables: Tables;
   /** How many more keys are to be found in current before the next one is expected there. */
   #doubt = FOUND_IN_A_ROW;
-  readonly #oldestByRuns = new WeakMap<readonly FileEntry[], number>();
+  readonly #oldestByRuns = new WeakMap<readonly CompactionFile[], number>();
   /** The runs that were looked at last. */
-  #delta: readonly FileEntry[] = [];
+  #delta: readonly CompactionFile[] = [];
   #oldest: number = NEVER;
   #judgedUpTo: number = NEVER;
 
@@ -48,7 +49,7 @@ export class PlainLookup {
    * above `writtenUpTo` nobody has written it. A row up to `judgedUpTo` is wanted with its timestamp, which the index does not have.
    */
   find(
-    { delta, current }: FamilyFiles,
+    { delta, current }: LookupFiles,
     key: Uint8Array,
     hash: Hash64,
     writtenUpTo: number,
@@ -61,7 +62,7 @@ export class PlainLookup {
   }
 
   /** Returns a timestamp below which no run has anything to say of a key. Range deletes are not among what is known to have been written. */
-  #oldestOf(delta: readonly FileEntry[]): number {
+  #oldestOf(delta: readonly CompactionFile[]): number {
     if (delta === this.#delta) return this.#oldest;
     let oldest = this.#oldestByRuns.get(delta);
     if (oldest === undefined) {
@@ -74,12 +75,17 @@ export class PlainLookup {
     return oldest;
   }
 
-  #findInDelta(delta: readonly FileEntry[], key: Uint8Array, hash: Hash64, writtenUpTo: number): Outcome {
+  #findInDelta(
+    delta: readonly CompactionFile[],
+    key: Uint8Array,
+    hash: Hash64,
+    writtenUpTo: number,
+  ): Outcome {
     let step: Outcome = END;
     for (let at = 0; at < delta.length; at += 1) {
-      const file = delta[at] as FileEntry;
+      const file = delta[at] as CompactionFile;
       // Another file of the run that has the row may have a range delete over it; those of older runs cannot.
-      if (step !== END && file.run !== (delta[at - 1] as FileEntry).run) break;
+      if (step !== END && file.run !== (delta[at - 1] as CompactionFile).run) break;
       if (file.rangeDeletes > 0 && holdsKey(file, key)) return BLOCKED;
       if (step === END && file.minTimestamp <= writtenUpTo && holdsKey(file, key))
         step = this.#findIn(file, key, hash, false);
@@ -87,12 +93,12 @@ export class PlainLookup {
     return step;
   }
 
-  #findInCurrent(current: readonly FileEntry[], key: Uint8Array, hash: Hash64): Outcome {
+  #findInCurrent(current: readonly CompactionFile[], key: Uint8Array, hash: Hash64): Outcome {
     let step: Outcome = END;
     const first = fencesOf(current).firstHolding(key);
     // Bounds that were shortened may overlap.
     for (let at = first; step === END && at >= 0 && at < current.length; at += 1) {
-      const file = current[at] as FileEntry;
+      const file = current[at] as CompactionFile;
       if (at > first && !isFromLower(file, key)) break;
       step = this.#findIn(file, key, hash, this.#doubt === 0);
     }
@@ -100,7 +106,7 @@ export class PlainLookup {
     return step;
   }
 
-  #findIn(file: FileEntry, key: Uint8Array, hash: Hash64, isExpected: boolean): Outcome {
+  #findIn(file: CompactionFile, key: Uint8Array, hash: Hash64, isExpected: boolean): Outcome {
     const { index } = this.#tables;
     const isIndexed = isWorthIndexing(file) && file.minTimestamp > this.#judgedUpTo;
     if (isIndexed && index.find(file.id, key, hash)) return INDEXED;
@@ -110,6 +116,13 @@ export class PlainLookup {
     if (!isExpected && !sst.mayContain(hash.low | 0, hash.high | 0)) return END;
     const step = file.merges > 0 ? BLOCKED : sst.findNewest(key, this.found);
     if (isIndexed && step === ROW) index.noteSearch(file.id, this.found.block);
-    return step;
+    return step === BLOCKED ? this.#findInStandIns(file, sst, key, hash) : step;
+  }
+
+  #findInStandIns(file: CompactionFile, sst: Sst, key: Uint8Array, hash: Hash64): Outcome {
+    const inputs = this.#tables.standIns.of(file.id);
+    if (inputs === undefined || !spans(sst, key)) return BLOCKED;
+    const step = this.#findInDelta(inputs.delta, key, hash, NEVER);
+    return step === END ? this.#findInCurrent(inputs.current, key, hash) : step;
   }
 }

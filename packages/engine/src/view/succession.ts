@@ -4,20 +4,22 @@
  *
  *     before      inputs   [ a ][ b ]·····[ d ]·····[ f ]      blocks in the cache
  *     written     output   [ A ][ B  ][ C  ][ D ][ E ][ F ]    wanted: A, B, D, F
- *     committed   inputs are forgotten, and the wanted blocks are decoded, some in each turn of the event loop
+ *     committed   the wanted blocks are decoded, some in each turn of the event loop; inputs stand in until then
  *
  * Invariants:
  * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
  * - They are indexed, too, where most rows of the inputs were.
+ * - Inputs go early where memory is tight: they are not worth another block, nor the index.
  * - No request leaves this machine for them. Outputs that lie on it are read again; others are held from their upload until the blocks are
  *   there, {@link HELD_BYTES_MAX} of them at most.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
-import { type Clock, compareBytes } from '@clortho/base';
+import type { Clock } from '@clortho/base';
+import { type CompactionFile, compareUppers } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
 import { Pace } from '../pace.ts';
-import { holdsKey } from '../read/file-bounds.ts';
+import { holdsKey, isBelowUpper, spans } from '../read/file-bounds.ts';
 import { isWorthIndexing } from './hash-index.ts';
 import type { Tables } from './tables.ts';
 
@@ -25,9 +27,6 @@ import type { Tables } from './tables.ts';
 const HELD_BYTES_MAX = 64 * 1024 * 1024;
 /** How long blocks are looked at, or decoded, in one turn. */
 const SLICE_MS = 1;
-
-/** A file that goes into a merge. */
-type Input = Pick<FileEntry, 'id' | 'tier' | 'run' | 'bytes' | 'rows' | 'lower' | 'upper'>;
 
 /** The blocks `[first, end)` of a file. */
 interface Blocks {
@@ -47,17 +46,19 @@ interface Heir {
 export class Succession {
   readonly #tables: Tables;
   readonly #clock: Clock;
-  readonly #inputs: readonly Input[];
+  readonly #inputs: readonly CompactionFile[];
   /** The largest first: it has the most to say of a key. */
-  readonly #runs: readonly (readonly Input[])[];
+  readonly #runs: readonly (readonly CompactionFile[])[];
   #wasIndexed = false;
   readonly #opened: FileEntry[] = [];
   #heirs: Heir[] = [];
+  /** The inputs that stand in, the one that ends first last. */
+  #standing: CompactionFile[] = [];
   #heldBytes = 0;
   #isOver = false;
 
   /** Begins the succession of the inputs of a merge. */
-  constructor(tables: Tables, clock: Clock, inputs: readonly Input[]) {
+  constructor(tables: Tables, clock: Clock, inputs: readonly CompactionFile[]) {
     this.#tables = tables;
     this.#clock = clock;
     this.#inputs = inputs;
@@ -89,29 +90,58 @@ export class Succession {
     return false;
   }
 
+  /** Has the inputs outlast the commit, which comes next, if there are outputs to stand in for. */
+  holdInputs(): void {
+    if (this.#heirs.length === 0) return;
+    this.#standing = this.#inputs.toSorted((left, right) => compareUppers(right.upper, left.upper));
+    this.#tables.standIns.begin(
+      this.#inputs,
+      this.#heirs.map(({ file }) => file.id),
+    );
+  }
+
   /** Decodes what is wanted of those that were committed; no more of it when `signal` aborts. Never rejects. */
   async complete(committed: readonly FileEntry[], signal: AbortSignal): Promise<void> {
     const heirs = this.#heirs.filter(({ file }) => committed.some(({ id }) => id === file.id));
     const pace = new Pace(this.#clock, 1, SLICE_MS);
-    // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
-    for (const heir of heirs) await this.#load(heir, pace, signal).catch(() => undefined);
-    // Afterwards: reads wait for blocks, and not for the index.
-    for (const heir of heirs)
+    for (const [at, heir] of heirs.entries()) {
+      // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
+      await this.#load(heir, pace, signal).catch(() => undefined);
+      // Their slots of the index are wanted next.
+      this.#releaseBefore(heirs[at + 1]);
       if (this.#wasIndexed && isWorthIndexing(heir.file)) await this.#index(heir, pace, signal);
+    }
   }
 
-  /** Lets go of all bytes, and of the files that were not committed. */
+  /** Lets go of all bytes, of the inputs, and of the files that were not committed. */
   end(committed: readonly FileEntry[]): void {
     this.#isOver = true;
-    for (const { release } of this.#heirs) release();
+    this.#releaseBefore(undefined);
+    for (const { file, release } of this.#heirs) {
+      this.#tables.standIns.end(file.id);
+      release();
+    }
     this.#heirs = [];
     this.#tables.forget(this.#opened.filter(({ id }) => !committed.some((file) => file.id === id)));
   }
 
+  /** Lets go of the inputs that end before an output, and of the next ones while memory is tight; of all if there is none. */
+  #releaseBefore(heir: Heir | undefined): void {
+    const tables = this.#tables;
+    for (let next = this.#standing.at(-1); next !== undefined; next = this.#standing.at(-1)) {
+      if (heir !== undefined && isBelowUpper(next, heir.file.lower) && !tables.isTight) return;
+      this.#standing.pop();
+      tables.forget(tables.standIns.release(next.id));
+    }
+  }
+
   async #load(heir: Heir, pace: Pace, signal: AbortSignal): Promise<void> {
-    const isWanted = (): boolean => this.#isWanted(heir, signal);
+    const claim = (): boolean => {
+      this.#releaseBefore(heir);
+      return this.#isWanted(heir, signal);
+    };
     for (const { first, end } of heir.wanted)
-      if (isWanted()) await heir.sst.loadBlocks(first, end, isWanted, signal, () => pace.step());
+      if (claim()) await heir.sst.loadBlocks(first, end, claim, signal, () => pace.step());
   }
 
   async #index(heir: Heir, pace: Pace, signal: AbortSignal): Promise<void> {
@@ -159,8 +189,8 @@ export class Succession {
 }
 
 /** Returns the files by run, the largest first; Current is one. */
-function runsOf(files: readonly Input[]): Input[][] {
-  const runs = new Map<number | undefined, { readonly files: Input[]; bytes: number }>();
+function runsOf(files: readonly CompactionFile[]): CompactionFile[][] {
+  const runs = new Map<number | undefined, { readonly files: CompactionFile[]; bytes: number }>();
   for (const file of files) {
     const age = file.tier === 'delta' ? file.run : undefined;
     const run = runs.get(age) ?? { files: [], bytes: 0 };
@@ -169,9 +199,4 @@ function runsOf(files: readonly Input[]): Input[][] {
     runs.set(age, run);
   }
   return [...runs.values()].sort((left, right) => right.bytes - left.bytes).map((run) => run.files);
-}
-
-/** Goes by the rows of a file: bounds that were shortened may be those of all its neighbours. */
-function spans({ summary }: Sst, key: Uint8Array): boolean {
-  return compareBytes(summary.minKey, key) <= 0 && compareBytes(key, summary.maxKey) <= 0;
 }

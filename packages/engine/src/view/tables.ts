@@ -16,6 +16,7 @@ import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balanc
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, tailWeightOf } from './open-file.ts';
 import { ReadAheadBudget } from './read-ahead-budget.ts';
+import { StandIns } from './stand-ins.ts';
 import type { MergeRead, StoredFile, StoredFiles, VanishedFile } from './stored-files.ts';
 
 /** Files up to this part of the budget of open files are kept whole when they were written here. */
@@ -33,6 +34,8 @@ const AT_ONCE_BLOCKS_MAX = 16;
 const AT_ONCE_FILES_MAX = 16;
 /** They stay with their tails, while open files take no more than this part of their budget. */
 const AT_ONCE_FRACTION = 1 / 2;
+/** The part of the memory that readers may fill between two steps of a succession. */
+const TIGHT_FRACTION = 1 / 64;
 /** Fewer files are not searched for strays. */
 const SWEPT_FILES_MIN = 1024;
 /** Blocks have neighbouring keys, of which a few are an even sample. */
@@ -65,6 +68,8 @@ export class Tables implements Shareholder {
   readonly index: HashIndex;
   /** What scans hold beside the cache. */
   readonly readAhead: ReadAheadBudget;
+  /** What answers for outputs of merges that are not decoded yet. */
+  readonly standIns: StandIns = new StandIns();
   readonly #context: TablesContext;
   readonly #blocks: BlockCache<Block>;
   readonly #open: BlockCache<OpenFile>;
@@ -136,6 +141,11 @@ export class Tables implements Shareholder {
   /** Whether that is less than a share. */
   get isFull(): boolean {
     return this.blockRoom < shareOf(this.#context.cacheBytes);
+  }
+
+  /** Whether the next few blocks would push out others, or the index. */
+  get isTight(): boolean {
+    return this.blockRoom - this.index.stats.bytes < TIGHT_FRACTION * this.#context.cacheBytes;
   }
 
   /** Gives the block cache so many shares. */
@@ -354,10 +364,11 @@ export class Tables implements Shareholder {
     if (block !== undefined) this.index.offer(id, block);
   }
 
-  /** Forgets files that no new view will ask for; again, if an old one has. */
+  /** Forgets files that no new view will ask for; again, if an old one has. Stand-ins stay in memory until they are released. */
   forget(files: readonly FileEntry[]): void {
     this.#context.files.forget(files);
     for (const file of files) {
+      if (this.standIns.defers(file)) continue;
       const { id, blocks } = file;
       const number = this.#numbers.get(id) ?? this.#former.get(file);
       if (number === undefined) continue;

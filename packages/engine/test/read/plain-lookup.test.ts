@@ -11,6 +11,7 @@ import {
   NEVER,
   PUT,
   type RangeDelete,
+  ROW,
   type Row,
   type RowKind,
   Sst,
@@ -22,6 +23,7 @@ import { open } from '../../src/index.ts';
 import { PlainLookup } from '../../src/read/plain-lookup.ts';
 import { NO_FLOOR } from '../../src/read/read-time.ts';
 import { HashIndex } from '../../src/view/hash-index.ts';
+import { type LookupFiles, StandIns } from '../../src/view/stand-ins.ts';
 import type { Tables } from '../../src/view/tables.ts';
 import { newBackends } from '../support/backends.ts';
 
@@ -46,6 +48,17 @@ function runArbitrary(kinds: readonly RowKind[], hasRanges: boolean): fc.Arbitra
     shownFrom: fc.nat(KEYS / 2),
     rangeAt: hasRanges ? fc.option(fc.nat(KEYS - 1), { nil: undefined, freq: 2 }) : fc.constant(undefined),
   });
+}
+
+function lookupIn(ssts: ReadonlyMap<string, Sst>, standIns: StandIns): PlainLookup {
+  const index = new HashIndex(blockCache({ bytesMax: 0, weigh: ({ weight }) => weight }));
+  return new PlainLookup({ index, standIns, get: ({ id }: FileEntry) => ssts.get(id) } as unknown as Tables);
+}
+
+function find(lookup: PlainLookup, files: LookupFiles, number: number, writtenUpTo: number): number {
+  const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
+  hashBytes(key, 0, key.length, hash);
+  return lookup.find(files, key, hash, writtenUpTo, NO_FLOOR);
 }
 
 /** Returns what the lookup says of every key: the age of the run with its value, `none` or `undecided`. The last run is current. */
@@ -76,12 +89,9 @@ function lookUp(runs: readonly Run[], writtenUpTo = NEVER): (number | string)[] 
     current: entries.at(-1) ?? [],
     history: [],
   };
-  const index = new HashIndex(blockCache({ bytesMax: 0, weigh: ({ weight }) => weight }));
-  const lookup = new PlainLookup({ index, get: ({ id }: FileEntry) => ssts.get(id) } as unknown as Tables);
+  const lookup = lookupIn(ssts, new StandIns());
   return Array.from({ length: KEYS }, (_, number) => {
-    const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
-    hashBytes(key, 0, key.length, hash);
-    const step = lookup.find(files, key, hash, writtenUpTo, NO_FLOOR);
+    const step = find(lookup, files, number, writtenUpTo);
     if (step === BLOCKED) return 'undecided';
     return step === END ? 'none' : lookup.found.valueWords.getUint8(lookup.found.valueStart);
   });
@@ -142,4 +152,32 @@ it('loads no block for a key that the filter rules out, however many were found 
   for (let row = 0; row < 30; row += 1) await reader.get(`k${1000 + row}`);
   expect(reader.peek('k2900x')).toBeUndefined();
   await Promise.all([writer.close(), reader.close()]);
+});
+
+it('asks stand-ins only between the first and the last row of their output', async () => {
+  const fileOf = (id: string, numbers: readonly number[]) => {
+    const { bytes, summary } = encodeSst(
+      numbers.map((number) => ({ key: keyOf(number), timestamp: 1, kind: PUT, value: EMPTY_BYTES })),
+    );
+    const entry = fileEntryOf(summary, { id, family: 0, tier: 'current', level: 0, run: 0, uniform: false });
+    return { bytes, entry: { ...entry, lower: EMPTY_BYTES, upper: undefined } };
+  };
+  // What was beside the range of the merge may have changed since.
+  const [input, output] = [fileOf('input', [0, 1, 2, 3]), fileOf('output', [1, 2])];
+  const read = async (offset: number, length: number) => output.bytes.subarray(offset, offset + length);
+  const cold = await Sst.open({ read }, { size: output.bytes.length, tailBytes: output.entry.tailBytes });
+  cold.mayContain = () => true;
+  const standIns = new StandIns();
+  standIns.begin([input.entry], ['output']);
+  const lookup = lookupIn(
+    new Map([
+      ['input', Sst.openBytes(input.bytes)],
+      ['output', cold],
+    ]),
+    standIns,
+  );
+  const steps = [0, 1, 2, 3].map((number) =>
+    find(lookup, { delta: [], current: [output.entry] }, number, NEVER),
+  );
+  expect(steps).toEqual([BLOCKED, ROW, ROW, BLOCKED]);
 });

@@ -1,0 +1,69 @@
+/**
+ * Stand-ins: the inputs of a committed merge stay in memory, and answer for its outputs until these are there.
+ *
+ *     outputs   [ A ███ ][ B █·· ][ C ··· ]      decoded in the order of their keys
+ *     inputs     gone  [ b ███ ][ c █████ ]      and let go of in that order
+ *
+ * Invariants:
+ * - From the first to the last key of an output, its newest row of a key is that of the inputs, unless that is an operand, or is deleted or
+ *   has expired. This is a fact about immutable files. Bounds that were shortened may reach further, into what other merges have written.
+ * - An input that was to be forgotten is, once no merge holds it.
+ */
+import { type CompactionFile, compareBounds } from '@clortho/compaction';
+import type { FileEntry } from '@clortho/manifest';
+
+/** Files in the order in which a lookup asks them: delta from the newest run on, Current by its bounds. */
+export interface LookupFiles {
+  readonly delta: readonly CompactionFile[];
+  readonly current: readonly CompactionFile[];
+}
+
+/** How often an input is held, and the entries by which it was to be forgotten meanwhile. */
+interface Hold {
+  count: number;
+  readonly dropped: Set<FileEntry>;
+}
+
+/** See the module. Files are named by their ids. */
+export class StandIns {
+  readonly #byOutput = new Map<string, LookupFiles>();
+  readonly #holds = new Map<string, Hold>();
+
+  /** Returns what answers for an output, if anything does. Those that were released may not be in memory any more. */
+  of(output: string): LookupFiles | undefined {
+    return this.#byOutput.get(output);
+  }
+
+  /** Has all inputs of a merge answer for some of its outputs. Each input is to be released, and each output to be ended. */
+  begin(inputs: readonly CompactionFile[], outputs: readonly string[]): void {
+    const delta = inputs.filter(({ tier }) => tier === 'delta').sort((left, right) => right.run - left.run);
+    const current = inputs.filter(({ tier }) => tier === 'current').sort(compareBounds);
+    for (const output of outputs) this.#byOutput.set(output, { delta, current });
+    for (const { id } of inputs) {
+      const hold = this.#holds.get(id);
+      if (hold === undefined) this.#holds.set(id, { count: 1, dropped: new Set() });
+      else hold.count += 1;
+    }
+  }
+
+  /** Tells whether a file that is to be forgotten has to wait for its release. */
+  defers(file: FileEntry): boolean {
+    const hold = this.#holds.get(file.id);
+    hold?.dropped.add(file);
+    return hold !== undefined;
+  }
+
+  /** Lets go of an input. Returns what is to be forgotten now. */
+  release(input: string): FileEntry[] {
+    const hold = this.#holds.get(input) as Hold;
+    hold.count -= 1;
+    if (hold.count > 0) return [];
+    this.#holds.delete(input);
+    return [...hold.dropped];
+  }
+
+  /** Has an output answer for itself. */
+  end(output: string): void {
+    this.#byOutput.delete(output);
+  }
+}

@@ -1,0 +1,129 @@
+/** Between the commit of a merge and the decoding of its outputs, its inputs answer: what the outputs would, and at nobody's expense. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { NOT_RESIDENT, type OpenOptions, type Operation, open, type Store } from '../src/index.ts';
+import { text } from './support/answers.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
+
+const ROWS = 750;
+const ALL = Array.from({ length: ROWS }, (_, row) => row);
+/** Too large for known rows, which would answer first. */
+const VALUE_BYTES = 4200;
+const FILE_BYTES = 256 * 1024;
+
+/** A store with all its rows in Current and in memory, and their model. */
+async function newScene({ prefix = '', cacheBytes = 64 * FILE_BYTES, tuning = {} } = {}) {
+  const keyOf = (row: number): string => `${prefix}${String(row).padStart(4, '0')}`;
+  const model = new Map<number, string>();
+  const backends = newBackends();
+  const written = new Set<string>();
+  let look: (() => unknown) | undefined;
+  const objects = hookedObjects(backends.objects, (call, key) => {
+    if (call === 'put') written.add(key);
+    return call === 'get' && written.has(key) ? look?.() : undefined;
+  });
+  const options: OpenOptions = {
+    compaction: 'manual',
+    cacheBytes,
+    tableBytes: 4 * FILE_BYTES,
+    families: { default: { codec: 'none', merge: 'max' } },
+    tuning: { threads: 0, blockBytes: 8192, fileBytes: FILE_BYTES, ...tuning },
+  };
+  const store = await open('memory:', { ...options, ...backends, objects: { ...objects, isLocal: true } });
+  let commits = 0;
+  const write = async (type: Operation['type'], rows: readonly number[]): Promise<void> => {
+    const mark = commits++;
+    const operationOf = (row: number): Operation => {
+      const [key, value] = [keyOf(row), `${mark} ${row}`.padEnd(VALUE_BYTES)];
+      model.delete(row);
+      if (type === 'del') return { type, key };
+      if (type === 'deleteRange') return { type, start: key, end: keyOf(row + 1) };
+      model.set(row, value);
+      return { type, key, value };
+    };
+    await store.write(rows.map(operationOf));
+  };
+  await write('put', ALL);
+  await write('put', [1]); // One file alone would be moved as it is.
+  await store.compact();
+  await store.warm();
+  return {
+    store,
+    write,
+    /** Merges, and calls `during` before each output is read again. */
+    async compact(during: () => unknown): Promise<void> {
+      written.clear();
+      look = during;
+      await store.compact();
+      look = undefined;
+    },
+    /** Returns how many rows memory has no answer for, and how many a wrong one. */
+    peekAll() {
+      const found = ALL.map((row) => store.peek(keyOf(row)));
+      const wrong = found.filter((value, row) => value !== NOT_RESIDENT && text(value) !== model.get(row));
+      return { cold: found.filter((value) => value === NOT_RESIDENT).length, wrong: wrong.length };
+    },
+    [Symbol.asyncDispose]: () => store.close(),
+  };
+}
+
+const every = (step: number): number[] => ALL.filter((row) => row % step === 0);
+const bytesOf = async (store: Store): Promise<number> => (await store.stats()).blockCache.bytes;
+
+it('memory answers for every row at every step, and holds little more than before', async () => {
+  await using scene = await newScene();
+  await scene.write('put', every(50));
+  await scene.write('del', every(70));
+  const before = await bytesOf(scene.store);
+  const looks: unknown[] = [];
+  await scene.compact(async () =>
+    looks.push({ ...scene.peekAll(), isWithin: (await bytesOf(scene.store)) < before + 2.5 * FILE_BYTES }),
+  );
+  expect(looks.length).toBeGreaterThan(10);
+  expect(looks).toEqual(looks.map(() => ({ cold: 0, wrong: 0, isWithin: true })));
+  expect(await bytesOf(scene.store)).toBeLessThan(before);
+});
+
+it('inputs go before a block would be pushed out', async () => {
+  await using scene = await newScene({ cacheBytes: 17 * FILE_BYTES, tuning: { fileBytes: 4 * FILE_BYTES } });
+  await scene.write('put', every(500));
+  expect(scene.peekAll().cold).toBe(0);
+  const { evictions } = (await scene.store.stats()).blockCache;
+  await scene.compact(() => undefined);
+  expect((await scene.store.stats()).blockCache.evictions).toBe(evictions);
+  expect(scene.peekAll()).toEqual({ cold: 0, wrong: 0 });
+});
+
+it('inputs go where the outputs cannot be read', async () => {
+  await using scene = await newScene();
+  await scene.write('put', [0, ROWS - 1]);
+  await scene.compact(() => Promise.reject(new Error('bad sector')));
+  expect(await bytesOf(scene.store)).toBe(0);
+});
+
+it('no answer is wrong, whatever was merged, in parts or under bounds that are all alike', async () => {
+  const commit = fc.tuple(
+    fc.constantFrom('put', 'put', 'put', 'del', 'del', 'merge', 'deleteRange'),
+    fc.integer({ min: 7, max: 90 }),
+    fc.nat(ROWS - 100),
+  );
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(commit, { minLength: 1, maxLength: 6 }),
+      fc.constantFrom('', 'p'.repeat(70)),
+      fc.constantFrom({}, { partBytes: 4 * FILE_BYTES }),
+      async (commits, prefix, tuning) => {
+        await using scene = await newScene({ prefix, tuning });
+        for (const [type, step, from] of commits)
+          await scene.write(
+            type,
+            every(step).filter((row) => row >= from),
+          );
+        let wrong = 0;
+        await scene.compact(() => (wrong += scene.peekAll().wrong));
+        expect(wrong + scene.peekAll().wrong).toBe(0);
+      },
+    ),
+    { numRuns: 12 },
+  );
+});
