@@ -35,7 +35,7 @@ export interface FamilyStats {
   readonly delta: TierStats;
   readonly current: TierStats;
   readonly history: TierStats;
-  /** All files, newest first within a tier. They are the store's own, with their bytes: not to be changed. */
+  /** All files, newest first within a tier. They are the store's own, with their bytes: not to be changed. `content` is not enumerable. */
   readonly entries: readonly FileEntry[];
 }
 
@@ -153,10 +153,17 @@ function shardStats(
         delta: tierStats(delta),
         current: { ...tierStats(current), runs: Math.min(1, current.length) },
         history: { ...tierStats(history), runs: Math.min(1, history.length) },
-        entries: [...delta, ...current, ...history],
+        entries: [...delta, ...current, ...history].map(withHiddenContent),
       };
     }),
   };
+}
+
+/** Statistics are logged and served as they are, and the content of a file is rows of the user. */
+function withHiddenContent(file: FileEntry): FileEntry {
+  return file.content === undefined
+    ? file
+    : Object.defineProperty({ ...file }, 'content', { enumerable: false });
 }
 
 function pendingIn(shards: readonly ShardState[]): Debt {

@@ -145,3 +145,11 @@ describe('what is merged of them', () => {
     expect(await rowsOf(other.scan({ atLeast: 'latest' }))).toHaveLength(10);
   });
 });
+
+it('rows in a head are not written out with the statistics', async () => {
+  await using store = await open('memory:', { compaction: 'manual', tuning: { headFileBytes: 4096 } });
+  for (const key of 'ab') await store.put(key, 'secret');
+  const stats = await store.stats();
+  expect(stats.shards[0]?.families[0]?.entries[0]?.content).toBeDefined();
+  expect(JSON.stringify(stats)).not.toContain('"content"');
+});
