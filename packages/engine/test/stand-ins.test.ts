@@ -1,9 +1,10 @@
 /** Between the commit of a merge and the decoding of its outputs, its inputs answer: what the outputs would, and at nobody's expense. */
+import { ClorthoError } from '@clortho/base';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { NOT_RESIDENT, type OpenOptions, type Operation, open, type Store } from '../src/index.ts';
 import { text } from './support/answers.ts';
-import { hookedObjects, newBackends } from './support/backends.ts';
+import { hookedObjects, hookedRegisters, newBackends } from './support/backends.ts';
 
 const ROWS = 750;
 const ALL = Array.from({ length: ROWS }, (_, row) => row);
@@ -12,7 +13,12 @@ const VALUE_BYTES = 4200;
 const FILE_BYTES = 256 * 1024;
 
 /** A store with all its rows in Current and in memory, and their model. */
-async function newScene({ prefix = '', cacheBytes = 64 * FILE_BYTES, tuning = {} } = {}) {
+async function newScene({
+  prefix = '',
+  cacheBytes = 64 * FILE_BYTES,
+  tuning = {},
+  onSwap = (): void => undefined,
+} = {}) {
   const keyOf = (row: number): string => `${prefix}${String(row).padStart(4, '0')}`;
   const model = new Map<number, string>();
   const backends = newBackends();
@@ -22,6 +28,7 @@ async function newScene({ prefix = '', cacheBytes = 64 * FILE_BYTES, tuning = {}
     if (call === 'put') written.add(key);
     return call === 'get' && written.has(key) ? look?.() : undefined;
   });
+  const registers = hookedRegisters(backends.registers, (call) => call === 'swap' && onSwap());
   const options: OpenOptions = {
     compaction: 'manual',
     cacheBytes,
@@ -29,7 +36,7 @@ async function newScene({ prefix = '', cacheBytes = 64 * FILE_BYTES, tuning = {}
     families: { default: { codec: 'none', merge: 'max' } },
     tuning: { threads: 0, blockBytes: 8192, fileBytes: FILE_BYTES, ...tuning },
   };
-  const store = await open('memory:', { ...options, ...backends, objects: { ...objects, isLocal: true } });
+  const store = await open('memory:', { ...options, registers, objects: { ...objects, isLocal: true } });
   let commits = 0;
   const write = async (type: Operation['type'], rows: readonly number[]): Promise<void> => {
     const mark = commits++;
@@ -99,6 +106,21 @@ it('inputs go where the outputs cannot be read', async () => {
   await scene.write('put', [0, ROWS - 1]);
   await scene.compact(() => Promise.reject(new Error('bad sector')));
   expect(await bytesOf(scene.store)).toBe(0);
+});
+
+it('a merge that could not be committed does not hold its inputs beyond the next one', async () => {
+  let isRefusing = false;
+  const onSwap = (): void => {
+    if (isRefusing) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'refused');
+  };
+  await using scene = await newScene({ onSwap });
+  await scene.write('put', every(50));
+  const before = await bytesOf(scene.store);
+  isRefusing = true;
+  await expect(scene.store.compact()).rejects.toThrow('refused');
+  isRefusing = false;
+  await scene.store.compact();
+  expect(await bytesOf(scene.store)).toBeLessThan(before + FILE_BYTES);
 });
 
 it('no answer is wrong, whatever was merged, in parts or under bounds that are all alike', async () => {

@@ -15,8 +15,9 @@ import { runBench } from '../report/run-bench.ts';
 import { median } from '../workload/statistics.ts';
 import { withTemporaryFolder } from '../workload/temporary-folder.ts';
 import { changingReads } from './changing-reads.ts';
-import { type Places, withPlaces } from './places.ts';
+import { folderUrl, type Places, withPlaces } from './places.ts';
 import { streamState } from './stream-state.ts';
+import { throughMerge } from './through-merge.ts';
 
 const ROUND_SECONDS = 0.7;
 /** Rounds before those that count: the compiler is at work. */
@@ -54,8 +55,10 @@ await runBench({
         sections.push(...(await changingReads(places.folder, rows, seededRandom(seed + 1))));
         progress.begin('the state of a stream');
         sections.push(await streamState(rows, seed));
+        progress.begin('reads through a merge');
+        sections.push(await throughMerge(folderUrl(folder), rows, rounds, seededRandom(seed + 2)));
         const about = [
-          `${rows.toLocaleString('en-US')} rows, all merged, of which memory holds a tenth; any of them is asked for, but in the last three tables. The places take turns in one process; medians of the rounds.`,
+          `${rows.toLocaleString('en-US')} rows, all merged, of which memory holds a tenth; any of them is asked for, unless a title says otherwise. The places take turns in one process; medians of the rounds.`,
           'The system has the folder and the cache on disk in memory. The bucket is the server of the test kit in another process, without TLS; it answers after 15 ms and brings 80 MB/s for each request.',
         ];
         return { about, sections };

@@ -35,7 +35,7 @@ export async function withPlaces<T>(
   const objects = s3ObjectStore({ ...place, credentials: { accessKeyId, secretAccessKey } });
   try {
     const inBucket = { objects, registers: memoryRegisterStore() };
-    const url = `file:${join(directory, 'store')}`;
+    const url = folderUrl(directory);
     await load(url, {}, rows, seed);
     await load('memory:', inBucket, rows, seed);
     const small = { readOnly: true, cacheBytes: cacheBytesFor(rows) };
@@ -51,6 +51,11 @@ export async function withPlaces<T>(
     await objects.close();
     await server.end();
   }
+}
+
+/** Returns the URL of the store in a folder. */
+export function folderUrl(directory: string): string {
+  return `file:${join(directory, 'store')}`;
 }
 
 /** Returns the memory for a store of so many rows. */
