@@ -133,7 +133,13 @@ export class MergeThreads implements Threads {
       this.#up = [...this.#up.filter(({ destroyed }) => !destroyed), thread];
     });
     // Nothing else is said of one that exits before it has a merge. It is still counted, and its error, if it has one, comes next.
-    pool.on('workerDestroy', () => queueMicrotask(onDeath));
+    pool.on('workerDestroy', () =>
+      queueMicrotask(() => {
+        if (!this.isStuck) return;
+        this.#failure ??= 'it exited while it loaded';
+        onDeath();
+      }),
+    );
     // Without a listener, it would end the process.
     pool.on('error', (error) => {
       this.#failure ??= error;

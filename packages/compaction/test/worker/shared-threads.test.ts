@@ -170,9 +170,11 @@ it('a pool whose merge was on a thread that died goes on apart, and the others t
   expect(living()).toBe(2);
 });
 
-it('a thread that is ended from outside while it loads fails its merge, and is replaced', async () => {
-  const pool = (await machineOf(2)).pool({ shared: false });
+it('a thread that exits while it loads leaves its merge to the caller, who is warned', async () => {
+  const pool = (await machineOf(2)).pool();
+  const warned = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warned.mockRestore());
   process.once('worker', (worker) => void worker.terminate());
-  await expect(pool.run(job, io)).rejects.toMatchObject({ code: 'CLORTHO_UNAVAILABLE' });
   expect((await pool.run(job, io)).rowsRead).toBe(200);
+  expect(warned.mock.lastCall?.[0]).toMatch('exited while it loaded');
 });
