@@ -72,7 +72,10 @@ describe('writers', () => {
     await store.close();
   });
 
-  it('that come in every turn of a busy thread are gathered, and not for ever', async () => {
+  it.each([
+    ['a trickle', 'ab', 8, 60],
+    ['a crowd', 'abcde', 20, 20],
+  ])('that come in every turn are gathered, and not for ever: %s', async (_, keys, waitMsMax, commitsMax) => {
     let nowMs = 0;
     await using store = await open('memory:', {
       ...quiet,
@@ -81,11 +84,11 @@ describe('writers', () => {
     const waits: Promise<number>[] = [];
     for (; nowMs < 200; nowMs += 1) {
       const beganMs = nowMs;
-      for (const key of 'abc') waits.push(store.put(key, '').then(() => nowMs - beganMs));
+      for (const key of keys) waits.push(store.put(key, '').then(() => nowMs - beganMs));
       await new Promise(setImmediate);
     }
-    expect(Math.max(...(await Promise.all(waits)))).toBeLessThanOrEqual(20);
-    expect((await store.stats()).latencies.commit.count).toBeLessThan(20);
+    expect(Math.max(...(await Promise.all(waits)))).toBeLessThanOrEqual(waitMsMax);
+    expect((await store.stats()).latencies.commit.count).toBeLessThan(commitsMax);
   });
 
   it('on one handle keep the order of their calls', async () => {

@@ -37,8 +37,11 @@ export interface CommitterContext extends UploaderContext, SwapperContext {
 
 /** A group of fewer bytes does not begin while another is on its way. */
 const GATHER_BYTES_MAX = 64 * 1024;
-/** A small group waits for others to join it, turn by turn while some do, and no longer than this. */
-const GATHER_MS_MAX = 16;
+/** A small group waits for others to join it, turn by turn while some do, and no longer than this; … */
+const GATHER_MS_MAX = 4;
+/** … or than this, while so many do in every turn: then the thread is busy with callers, and commits take it from them. */
+const CROWD_MS_MAX = 16;
+const CROWD_BATCHES = 4;
 /** How often a lost race is tried again before the caller is told. */
 const RACES_MAX = 100;
 
@@ -160,9 +163,10 @@ export class Committer {
       this.#queue.bytes < GATHER_BYTES_MAX && this.#queue.batches[0]?.isAlone === false;
     if (isSmall() && this.#underway.size > 0) await this.#committing;
     if (!(await this.#answers.given())) return;
-    const latest = this.#clock.monotonic() + GATHER_MS_MAX;
+    const beganMs = this.#clock.monotonic();
     for (let count = 0; isSmall() && count < this.#queue.batches.length; ) {
-      if (this.#clock.monotonic() >= latest) return;
+      const isCrowd = this.#queue.batches.length - count >= CROWD_BATCHES;
+      if (this.#clock.monotonic() - beganMs >= (isCrowd ? CROWD_MS_MAX : GATHER_MS_MAX)) return;
       count = this.#queue.batches.length;
       await this.#clock.sleep(0);
     }

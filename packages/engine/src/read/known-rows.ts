@@ -188,20 +188,21 @@ export class KnownRows implements RowShareholder {
     return this.#credit.mayTell(order.length, bytes);
   }
 
-  /** Takes in the rows `[from, to)` of a commit of this process, which no view has yet: those of keys that are here, or all while that pays. */
+  /** Takes in the rows `[from, to)` of a commit of this process, which no view has yet: those of keys that are here, and others while that pays. */
   tell(family: Family, rows: ReducedRows, from: number, to: number, timestamp: number): void {
     const { columns, order, kinds, values } = rows;
     const { bytes, keyStarts, keyEnds, valueEnds } = columns;
     const { number } = family.record;
-    // Where memory is short, a row that is pushed out may cost a request.
-    const keepsAll = this.#credit.mayKeep(to - from) && !this.#tables.isFull;
+    // Elsewhere a row that is pushed out may cost a request.
+    const mayKeep = this.#tables.isLocal && !this.#tables.isFull;
     for (let row = from; row < to; row += 1) {
       const operation = order[row] as number;
       const [keyStart, keyEnd] = [keyStarts[operation] as number, keyEnds[operation] as number];
       hashBytes(bytes, keyStart, keyEnd, this.#hash);
       const { low, high } = this.#hash;
       this.#written.add(low, high, timestamp);
-      if (!keepsAll && !this.#rows.mayHold(low, high)) continue;
+      const weight = (valueEnds[operation] as number) - keyStart + ROW_OVERHEAD_BYTES;
+      if (!this.#rows.mayHold(low, high) && !(mayKeep && this.#credit.mayKeep(weight))) continue;
       const key = bytes.subarray(keyStart, keyEnd);
       const folded = values.get(operation);
       const [value, start, end] =

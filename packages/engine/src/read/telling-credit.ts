@@ -18,39 +18,39 @@ const TOLD_PER_HIT = 4;
 const TOLD_MAX = 2 ** 17;
 /** Until then a commit holds its rows beside its files, outside of every budget. */
 const HELD_BYTES_MAX = 4 * 2 ** 20;
-/** To keep so many rows takes about as long as to open a small run and decode a block of it, which is soon merged away, … */
-const KEPT_PER_SEARCH = 128;
-/** … and no more than so many are kept after such searches have ended. */
-const KEPT_MAX = 2 ** 14;
+/** To keep so much takes about as long as to open a small run and decode a block of it, which is soon merged away, … */
+const KEPT_BYTES_PER_SEARCH = 32 * 1024;
+/** … and no more than this is kept after such searches have ended. */
+const KEPT_BYTES_MAX = 2 * 2 ** 20;
 
 /** See the module. */
 export class TellingCredit {
-  /** In rows. */
-  #toTell = 0;
-  #toKeep = 0;
+  #rowsToTell = 0;
+  #bytesToKeep = 0;
 
   /** Hears that a read met a known row. */
   noteHit(): void {
-    if (this.#toTell < TOLD_MAX) this.#toTell += TOLD_PER_HIT;
+    if (this.#rowsToTell < TOLD_MAX) this.#rowsToTell += TOLD_PER_HIT;
   }
 
   /** Hears that a row of a commit that was told had to be searched for. */
   noteSearch(delta: readonly FileEntry[], timestamp: number): void {
-    if (this.#toKeep < KEPT_MAX && isInSmallRun(delta, timestamp)) this.#toKeep += KEPT_PER_SEARCH;
+    if (this.#bytesToKeep < KEPT_BYTES_MAX && isInSmallRun(delta, timestamp))
+      this.#bytesToKeep += KEPT_BYTES_PER_SEARCH;
   }
 
   /** Tells whether a file is told, and spends what that takes. */
   mayTell(rows: number, bytes: number): boolean {
     if (rows <= ALWAYS_TOLD_ROWS) return true;
-    if (rows > this.#toTell || bytes > HELD_BYTES_MAX) return false;
-    this.#toTell -= rows;
+    if (rows > this.#rowsToTell || bytes > HELD_BYTES_MAX) return false;
+    this.#rowsToTell -= rows;
     return true;
   }
 
-  /** Tells whether rows are kept although nobody has asked for them yet, and spends what that takes. */
-  mayKeep(rows: number): boolean {
-    if (rows > this.#toKeep) return false;
-    this.#toKeep -= rows;
+  /** Tells whether a row is kept although nobody has asked for it yet, and spends what that takes. */
+  mayKeep(bytes: number): boolean {
+    if (bytes > this.#bytesToKeep) return false;
+    this.#bytesToKeep -= bytes;
     return true;
   }
 }

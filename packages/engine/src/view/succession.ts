@@ -104,13 +104,12 @@ export class Succession {
   async complete(committed: readonly FileEntry[], signal: AbortSignal): Promise<void> {
     const heirs = this.#heirs.filter(({ file }) => committed.some(({ id }) => id === file.id));
     const pace = new Pace(this.#clock, 1, SLICE_MS);
-    for (const [at, heir] of heirs.entries()) {
-      // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
-      await this.#load(heir, pace, signal).catch(() => undefined);
-      // Their slots of the index are wanted next.
-      this.#releaseBefore(heirs[at + 1]);
+    // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
+    for (const heir of heirs) await this.#load(heir, pace, signal).catch(() => undefined);
+    this.#releaseBefore(undefined);
+    // Afterwards: scans and reads of the past wait for blocks, and nobody waits for the index.
+    for (const heir of heirs)
       if (this.#wasIndexed && isWorthIndexing(heir.file)) await this.#index(heir, pace, signal);
-    }
   }
 
   /** Lets go of all bytes, of the inputs, and of the files that were not committed. */
