@@ -27,27 +27,9 @@ export function countBefore(
   const stem = compareSlices(key, 0, length < shared ? length : shared, keyBytes, base, base + shared);
   if (stem !== 0) return stem < 0 ? 0 : rows;
   const window = windowOf(key, shared, length);
-  let low = countBelow(table, 0, ROW_NUMBERS, rows, window);
-  // Rows of one window are told apart by whole keys: so far, then, among twice as many, until one is beyond.
-  let high = rows;
-  for (let step = 1; low + step <= rows; step *= 2) {
-    const last = low + step - 1;
-    if (
-      table[last * ROW_NUMBERS] === window &&
-      comesBefore(keys, timestamps, last, key, timestamp, inclusive)
-    ) {
-      low = last + 1;
-    } else {
-      high = last;
-      break;
-    }
-  }
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (comesBefore(keys, timestamps, middle, key, timestamp, inclusive)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  const first = countBelow(table, 0, ROW_NUMBERS, rows, window);
+  if (first === rows || table[first * ROW_NUMBERS] !== window) return first;
+  return countAmongAlike(keys, timestamps, first, key, timestamp, inclusive);
 }
 
 /**
@@ -129,21 +111,53 @@ function countBelow(
   return low;
 }
 
-/** Tells whether a row, whose key has the shared bytes as `key` does, comes before the place. */
-function comesBefore(
+/**
+ * {@link countBefore}, where the rows from `first` on have the window of the key; as a rule that one decides. What the key has in common with
+ * the rows at both ends of the bisection is not compared again (Manber and Myers, "Suffix arrays", 1993): paths are alike for long.
+ */
+function countAmongAlike(
   keys: Keys,
   timestamps: Integers,
-  row: number,
+  first: number,
   key: Uint8Array,
   timestamp: number,
   inclusive: boolean,
-): boolean {
-  const { keyBytes, table, shared } = keys;
-  const at = row * ROW_NUMBERS;
-  const start = (table[at + KEY_START] as number) + shared;
-  const end = table[at + ROW_NUMBERS + KEY_START] as number;
-  const order = compareSlices(keyBytes, start, end, key, shared, key.length);
-  if (order !== 0) return order < 0;
+): number {
+  const { keyBytes, table, shared, rows } = keys;
+  let low = first;
+  let high = rows;
+  let sharedLow = shared;
+  let sharedHigh = shared;
+  for (let row = first; low < high; row = (low + high) >>> 1) {
+    const start = (table[row * ROW_NUMBERS + KEY_START] as number) | 0;
+    const length = ((table[(row + 1) * ROW_NUMBERS + KEY_START] as number) | 0) - start;
+    const most = Math.min(length, key.length);
+    let same = Math.min(sharedLow, sharedHigh);
+    while (same < most && keyBytes[start + same] === key[same]) same += 1;
+    const order =
+      same < most ? (keyBytes[start + same] as number) - (key[same] as number) : length - key.length;
+    if (order < 0 || (order === 0 && isNewer(timestamps, row, timestamp, inclusive))) {
+      low = row + 1;
+      sharedLow = same;
+      if (row === first) high = endOfWindow(keys, first);
+    } else {
+      high = row;
+      sharedHigh = same;
+    }
+  }
+  return low;
+}
+
+/** Returns the first row after `row` that has another window; `rows` if there is none. */
+function endOfWindow({ table, rows }: Keys, row: number): number {
+  const window = table[row * ROW_NUMBERS] as number;
+  let count = 1;
+  while (row + count < rows && table[(row + count) * ROW_NUMBERS] === window) count *= 2;
+  return row + countBelow(table, row * ROW_NUMBERS, ROW_NUMBERS, Math.min(count, rows - row), window + 1);
+}
+
+/** Tells whether a version comes before the place of a timestamp. */
+function isNewer(timestamps: Integers, row: number, timestamp: number, inclusive: boolean): boolean {
   // The place before all versions needs no look at their timestamps.
   if (timestamp === Number.POSITIVE_INFINITY) return false;
   const later = timestamp - integerAt(timestamps, row);

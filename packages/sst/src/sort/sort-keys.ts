@@ -1,12 +1,19 @@
 /**
  * Sorting keys: by the eight bytes after what all of them share (`sort-windows.ts`). Many that are equal in those are sorted in the same way again,
- * as the keys of one tenant or one day are; few are compared.
+ * as the keys of one tenant or one day are; few are compared, after what they share.
  *
  * Invariants:
  * - Stable: of equal keys the one that came first stays first.
  */
 import { allSteps, compareSlices, eachInSteps, type Steps } from '@clortho/base';
-import { type KeySlices, placesUpTo, sortWindows, type WindowOrder } from './sort-windows.ts';
+import {
+  type KeySlices,
+  placesUpTo,
+  sharedLength,
+  sortWindows,
+  type WindowOrder,
+  wordsOfKeys,
+} from './sort-windows.ts';
 
 /** Below this many keys the passes cost more than comparisons. */
 const RADIX_KEYS_MIN = 64;
@@ -66,7 +73,7 @@ function* sorted(keys: KeySlices, ties: Uint8Array | undefined, depth: number): 
   const count = keys.starts.length;
   if (count < RADIX_KEYS_MIN || depth > DEPTH_MAX) {
     ties?.fill(1, 1);
-    return sortByComparing(placesUpTo(count), keys);
+    return sortByComparing(placesUpTo(count), keys, 0);
   }
   const windows = yield* sortWindows(keys);
   const { order } = windows;
@@ -94,27 +101,27 @@ function reorder(places: Uint32Array, order: Uint32Array): void {
   places.set(order);
 }
 
-/** Sorts places that ascend. */
-function sortByComparing(order: Uint32Array, keys: KeySlices): Uint32Array {
+/** Sorts places that ascend, whose keys begin with so many `shared` bytes. */
+function sortByComparing(order: Uint32Array, keys: KeySlices, shared: number): Uint32Array {
   if (order.length > INSERTED_KEYS_MAX)
-    return order.sort((left, right) => compareAt(keys, left, right) || left - right);
+    return order.sort((left, right) => compareAt(keys, shared, left, right) || left - right);
   for (let next = 1; next < order.length; next += 1) {
     const place = order[next] as number;
     let at = next;
-    for (; at > 0 && compareAt(keys, order[at - 1] as number, place) > 0; at -= 1)
+    for (; at > 0 && compareAt(keys, shared, order[at - 1] as number, place) > 0; at -= 1)
       order[at] = order[at - 1] as number;
     order[at] = place;
   }
   return order;
 }
 
-function compareAt({ bytes, starts, ends }: KeySlices, left: number, right: number): number {
+function compareAt({ bytes, starts, ends }: KeySlices, shared: number, left: number, right: number): number {
   return compareSlices(
     bytes,
-    starts[left] as number,
+    (starts[left] as number) + shared,
     ends[left] as number,
     bytes,
-    starts[right] as number,
+    (starts[right] as number) + shared,
     ends[right] as number,
   );
 }
@@ -130,6 +137,7 @@ function sortTies(
   ties: Uint8Array | undefined,
   long: Uint32Array[],
 ): number {
+  const words = wordsOfKeys(keys);
   let end = from;
   for (let work = 0; work < STEP_KEYS; ) {
     const second = isTied.indexOf(1, end);
@@ -143,7 +151,7 @@ function sortTies(
     if (length <= known && haveLength(keys, run, length)) continue;
     if (run.length >= RADIX_KEYS_MIN) long.push(run);
     else {
-      sortByComparing(run, keys);
+      sortByComparing(run, keys, sharedLength(keys, words, run));
       work += COMPARED_WORK * run.length;
     }
   }

@@ -79,15 +79,15 @@ export function sortWindowsAtOnce({ bytes, starts, ends }: KeySlices): WindowOrd
 
 /** Without WebAssembly, a pass in each step; a window is two numbers. */
 export function* sortWindowsInPasses(keys: KeySlices): Steps<WindowOrder> {
-  const { bytes, starts } = keys;
-  const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const shared = sharedLength(keys, words);
+  const words = wordsOfKeys(keys);
+  const places = placesUpTo(keys.starts.length);
+  const shared = sharedLength(keys, words, places);
   yield;
   const high = windowsAt(keys, words, shared);
   yield;
   const low = windowsAt(keys, words, shared + HALF_BYTES);
   yield;
-  const order = yield* sortByWindows(placesUpTo(starts.length), [low, high]);
+  const order = yield* sortByWindows(places, [low, high]);
   const isTied = new Uint8Array(order.length);
   for (let from = 1; from < order.length; from += STEP_KEYS) {
     markTies(isTied, order, high, low, from);
@@ -107,11 +107,21 @@ function digitMaskFor(count: number): number {
   return 2 ** (count < MANY_KEYS ? DIGIT_BITS_FEW : DIGIT_BITS_MANY) - 1;
 }
 
-/** Returns how many leading bytes all keys have in common. */
-function sharedLength({ bytes, starts, ends }: KeySlices, words: DataView): number {
-  const first = starts[0] as number;
-  let length = (ends[0] as number) - first;
-  for (let place = 1; place < starts.length && length > 0; place += 1) {
+/** Returns the memory of keys for reading by words, a view. */
+export function wordsOfKeys({ bytes }: KeySlices): DataView {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+}
+
+/** Returns how many leading bytes the keys at some places, at least one, have in common. */
+export function sharedLength(
+  { bytes, starts, ends }: KeySlices,
+  words: DataView,
+  places: Uint32Array,
+): number {
+  const first = starts[places[0] as number] as number;
+  let length = (ends[places[0] as number] as number) - first;
+  for (let at = 1; at < places.length && length > 0; at += 1) {
+    const place = places[at] as number;
     const start = starts[place] as number;
     length = Math.min(length, (ends[place] as number) - start);
     let index = 0;

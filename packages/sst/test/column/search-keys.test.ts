@@ -1,4 +1,4 @@
-import { compareBytes } from '@clortho/base';
+import { compareBytes, concatBytes } from '@clortho/base';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Integers } from '../../src/column/integers.ts';
@@ -41,4 +41,26 @@ it('the short way leads to all rows that four bytes tell apart', () => {
   );
   const { keys } = decodedOf(sorted);
   for (const [row, key] of sorted.entries()) expect(likelyRowOf(keys, key)).toBe(row);
+});
+
+it('rows before a place are counted among paths, and among the versions of one', () => {
+  const name = fc.constantFrom([0], [1], [0, 0, 0, 0, 0], [1, 1, 1, 1, 0], [255, 255, 255, 255]);
+  const path = fc.array(name, { maxLength: 5 }).map((names) => Uint8Array.from(names.flat()));
+  const paths = fc.array(path, { minLength: 1, maxLength: 120, size: 'max' });
+  const time = fc.oneof(fc.nat(120), fc.constantFrom(Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY));
+  fc.assert(
+    fc.property(path, paths, paths, time, fc.boolean(), (stem, some, others, timestamp, inclusive) => {
+      const sorted = some.map((key) => concatBytes([stem, key])).sort(compareBytes);
+      const { keys, timestamps } = decodedOf(sorted);
+      const sought = [...sorted, ...others, ...others.map((key) => concatBytes([stem, key]))];
+      const count = (key: Uint8Array): number =>
+        sorted.filter((own, row) => {
+          const order = compareBytes(own, key) || timestamp - (sorted.length - row);
+          return order < 0 || (inclusive && order === 0);
+        }).length;
+      expect(sought.map((key) => countBefore(keys, timestamps, key, timestamp, inclusive))).toEqual(
+        sought.map(count),
+      );
+    }),
+  );
 });
