@@ -154,23 +154,6 @@ export function writeBytes(
   for (let from = start, to = at; from < end; from += 1, to += 1) target[to] = source[from] as number;
 }
 
-/**
- * Writes `source[start, end)` to `target` from `at`, a word at a time: up to some 200 bytes that is faster than anything else, and it
- * leaves no view behind. The two do not overlap.
- */
-export function writeWords(target: DataView, at: number, source: DataView, start: number, end: number): void {
-  let from = start;
-  let to = at;
-  for (; from + 16 <= end; from += 16, to += 16) {
-    target.setInt32(to, source.getInt32(from, true), true);
-    target.setInt32(to + 4, source.getInt32(from + 4, true), true);
-    target.setInt32(to + 8, source.getInt32(from + 8, true), true);
-    target.setInt32(to + 12, source.getInt32(from + 12, true), true);
-  }
-  for (; from + 4 <= end; from += 4, to += 4) target.setInt32(to, source.getInt32(from, true), true);
-  for (; from < end; from += 1, to += 1) target.setUint8(to, source.getUint8(from));
-}
-
 /** Returns a copy of `bytes[start, end)` in memory of its own; of a `Buffer` as well, whose `slice` is a view. */
 export function copyBytes(bytes: Uint8Array, start = 0, end: number = bytes.length): Uint8Array {
   const copy = new Uint8Array(end - start);
@@ -191,8 +174,8 @@ export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   return whole;
 }
 
-/** Returns the bytes of a text, or `undefined` if it is not all ASCII. */
-function encodeAscii(text: string): Uint8Array | undefined {
+/** Returns the bytes of a short text, as a copy, or `undefined` if it is not all ASCII. */
+export function encodeAscii(text: string): Uint8Array | undefined {
   const bytes = new Uint8Array(text.length);
   for (let index = 0; index < text.length; index += 1) {
     const code = text.charCodeAt(index);

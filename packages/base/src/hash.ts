@@ -7,6 +7,10 @@
  * Invariants:
  * - The value is part of persisted formats (filters): it never changes.
  */
+import { STAGED_BYTES_MAX, wordsOf } from './words.ts';
+
+/** From so many bytes on it pays to copy a whole array, and hash its words. */
+const STAGED_BYTES_MIN = 24;
 
 const C1 = 0xcc9e2d51;
 const C2 = 0x1b873593;
@@ -21,7 +25,11 @@ export interface Hash64 {
 
 /** Hashes `bytes[start, end)` into `out` as two unsigned 32-bit halves. Allocates nothing. */
 export function hashBytes(bytes: Uint8Array, start: number, end: number, out: Hash64): void {
-  let low = 0x9747b28c;
+  if (start === 0 && end >= STAGED_BYTES_MIN && end <= STAGED_BYTES_MAX && end === bytes.length) {
+    hashWords(wordsOf(bytes), 0, end, out);
+    return;
+  }
+  let low = 0x9747b28c | 0;
   let high = 0x3c6ef372;
   let offset = start;
   for (; offset + 4 <= end; offset += 4) {

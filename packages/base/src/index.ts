@@ -18,6 +18,7 @@ export {
   copyBytes,
   decodeUtf8,
   EMPTY_BYTES,
+  encodeAscii,
   encodeUtf8,
   equalBytes,
   equalSlices,
@@ -26,7 +27,6 @@ export {
   sharedPrefixLength,
   startsWith,
   writeBytes,
-  writeWords,
 } from './bytes.ts';
 export { checksum } from './checksum.ts';
 export { type Clock, type SleepOptions, systemClock } from './clock.ts';
@@ -50,7 +50,7 @@ export {
 export { LatencyHistogram, type LatencySummary } from './latency-histogram.ts';
 export { type Limiter, limiter } from './limiter.ts';
 export { partitionPoint } from './partition-point.ts';
-export { pooledCopy } from './pooled-copy.ts';
+export { CopyPool, pooledCopy } from './pooled-copy.ts';
 export { isPortableKey, isPortableText, notPortable } from './portable.ts';
 export { type Random, randomBelow, randomFraction, seededRandom, systemRandom } from './random.ts';
 export { isBytes, isDate, isError } from './realms.ts';
@@ -64,4 +64,5 @@ export { endTricklingAnswers, type RequestHandler } from './trickling.ts';
 export { unfilledMemory } from './unfilled-memory.ts';
 export { decodeVarint, encodeVarint, VARINT_BYTES_MAX, varintBytes } from './varint.ts';
 export { WaitingLine } from './waiting-line.ts';
+export { bytesOf, hasBytesAt, writeWords } from './words.ts';
 export { zipf } from './zipf.ts';

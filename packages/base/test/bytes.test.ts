@@ -13,7 +13,6 @@ import {
   prefixSuccessor,
   sharedPrefixLength,
   startsWith,
-  writeWords,
 } from '../src/index.ts';
 
 /** Short strings over few bytes, the extremes among them, so that prefixes and ties are common. */
@@ -155,24 +154,4 @@ test('concatenation holds all parts in order, as a copy', () => {
   part.fill(9);
   expect(whole).toEqual(Uint8Array.of(1, 2, 3));
   expect(concatBytes([])).toEqual(EMPTY_BYTES);
-});
-
-test('words are written where they do not overlap, and nothing else', () => {
-  const places = fc.record({
-    from: fc.nat(40),
-    length: fc.nat(40),
-    gap: fc.nat(9),
-    isForward: fc.boolean(),
-  });
-  fc.assert(
-    fc.property(places, ({ from, length, gap, isForward }) => {
-      const bytes = Uint8Array.from({ length: 140 }, (_, index) => index + 1);
-      const [start, at] = isForward ? [from, from + length + gap] : [from + length + gap, from];
-      const expected = [...bytes];
-      for (let index = 0; index < length; index += 1) expected[at + index] = bytes[start + index] as number;
-      const words = new DataView(bytes.buffer);
-      writeWords(words, at, words, start, start + length);
-      expect([...bytes]).toEqual(expected);
-    }),
-  );
 });

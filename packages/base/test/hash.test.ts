@@ -43,6 +43,19 @@ test('a slice hashes like a copy of it', () => {
   );
 });
 
+test.each([23, 24, 25, 26, 27, 301, 4096, 4097])(
+  '%i bytes hash alike as an array, as its beginning and as its end',
+  (length) => {
+    const bytes = Uint8Array.from({ length }, (_, index) => index * 31);
+    const other = new Uint8Array(5000).fill(9);
+    const out: Hash64 = { low: 0, high: 0 };
+    hashBytes(concatBytes([bytes, other]), 0, length, out);
+    expect([out.low, out.high]).toEqual(hash(bytes));
+    hashBytes(concatBytes([other.subarray(0, 1), bytes]), 1, 1 + length, out);
+    expect([out.low, out.high]).toEqual(hash(bytes));
+  },
+);
+
 test('both halves are unsigned 32-bit integers', () => {
   fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pooledCopy } from '../src/pooled-copy.ts';
+import { CopyPool, pooledCopy } from '../src/pooled-copy.ts';
 
 describe('a pooled copy', () => {
   it('is equal to its source and keeps its bytes whatever happens to source and other copies', () => {
@@ -20,6 +20,17 @@ describe('a pooled copy', () => {
         }
       }),
     );
+  });
+
+  it('of words has their bytes at every length', () => {
+    const pool = new CopyPool();
+    const source = Uint8Array.from({ length: 1100 }, (_, index) => index % 251);
+    const words = new DataView(source.slice().buffer, 3);
+    const copies = Array.from({ length: 1090 }, (_, length) => pool.ofWords(words, 2, 2 + length));
+    new Uint8Array(words.buffer).fill(0);
+    expect(
+      copies.filter((copy, length) => Buffer.compare(copy, source.subarray(5, 5 + length)) !== 0),
+    ).toEqual([]);
   });
 
   it('cannot be taken away by a transfer of its memory', () => {

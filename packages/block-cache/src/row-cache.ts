@@ -16,7 +16,7 @@
  * - Memory is never more than the budget. A little is set aside with the first row, all of it once that is full, for nothing: to set
  *   aside tens of megabytes takes longer than a thousand reads, and to move rows there longer than to read them again.
  */
-import { ClorthoError, unfilledMemory, writeBytes } from '@clortho/base';
+import { ClorthoError, hasBytesAt, unfilledMemory, writeBytes } from '@clortho/base';
 
 /** The limits of a row cache. */
 export interface RowCacheOptions {
@@ -283,11 +283,7 @@ export class RowCache {
   #isOf(place: number, space: number, key: Uint8Array): boolean {
     const word = place / 4;
     if (((this.#words[word + SIZES] as number) & KEY_BYTES_MAX) !== key.length) return false;
-    if (this.#words[word + SPACE] !== space) return false;
-    const bytes = this.#bytes;
-    for (let index = key.length - 1, at = place + HEADER_BYTES + index; index >= 0; index -= 1, at -= 1)
-      if (bytes[at] !== key[index]) return false;
-    return true;
+    return this.#words[word + SPACE] === space && hasBytesAt(this.#view, place + HEADER_BYTES, key);
   }
 
   #bucketOf(low: number): number {

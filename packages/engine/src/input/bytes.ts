@@ -1,21 +1,31 @@
 /** Checked conversion of keys, values and bounds to bytes. */
-import { ClorthoError, copyBytes, encodeUtf8, isBytes } from '@clortho/base';
+import { bytesOf, ClorthoError, CopyPool, copyBytes, encodeAscii, encodeUtf8, isBytes } from '@clortho/base';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@clortho/sst';
 import type { Bytes } from '../api.ts';
 
-/** Values that are texts up to this length pass through one piece of memory: to get their own takes three times as long as to encode them. */
+/** Texts up to this length pass through one piece of memory: to get their own takes three times as long as to encode them. */
 const PASSING_TEXT_MAX = 16 * 1024;
 /** UTF-8 has up to three bytes for a unit of UTF-16. */
 const passing = new Uint8Array(3 * PASSING_TEXT_MAX);
 const encoder = new TextEncoder();
+const passingWords = new DataView(passing.buffer);
+/** Copies of keys, in memory that no result shares: a caller may detach that. */
+const copies = new CopyPool();
+/** A loop is faster for so few characters, if they are ASCII. */
+const LOOP_TEXT_MAX = 16;
 
 /**
- * Returns the bytes of a key or key bound: a view of what was passed, or new bytes of a string.
+ * Returns the bytes of a key or key bound: a view of what was passed, or new bytes of a string, which may share their `buffer` with other keys.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if it is neither bytes nor well-formed text, or too long.
  */
 export function keyBytes(key: Bytes, what = 'key'): Uint8Array {
-  return sized(toBytes(key, what), KEY_BYTES_MAX, what);
+  return sized(typeof key === 'string' ? encodeKey(key) : toBytes(key, what), KEY_BYTES_MAX, what);
+}
+
+/** Returns the {@link keyBytes} of a key for a call that goes on after it has returned: the caller cannot change them. */
+export function heldKeyBytes(key: Bytes, bytes: Uint8Array): Uint8Array {
+  return bytes === key ? copies.ofBytes(bytes, 0, bytes.length) : bytes;
 }
 
 /** Throws `CLORTHO_INVALID` if `keys` is no array. */
@@ -30,7 +40,7 @@ export function checkKeys(keys: readonly Bytes[]): void {
  * @throws {ClorthoError} `CLORTHO_INVALID` as {@link keyBytes} does.
  */
 export function ownedKeyBytes(key: Bytes, what = 'key'): Uint8Array {
-  const bytes = keyBytes(key, what);
+  const bytes = sized(toBytes(key, what), KEY_BYTES_MAX, what);
   return typeof key === 'string' ? bytes : new Uint8Array(bytes);
 }
 
@@ -50,9 +60,23 @@ export function owned<T>(input: T): T | Uint8Array {
  * @throws {ClorthoError} `CLORTHO_INVALID` if it is neither bytes nor well-formed text, or too large.
  */
 export function valueBytes(value: Bytes): Uint8Array {
-  if (typeof value === 'string' && value.length <= PASSING_TEXT_MAX && value.isWellFormed())
-    return passing.subarray(0, encoder.encodeInto(value, passing).written);
+  const length = typeof value === 'string' ? pass(value) : -1;
+  if (length >= 0) return bytesOf(passingWords, 0, length);
   return sized(toBytes(value, 'value'), VALUE_BYTES_MAX, 'value');
+}
+
+function encodeKey(text: string): Uint8Array {
+  const ascii = text.length <= LOOP_TEXT_MAX ? encodeAscii(text) : undefined;
+  if (ascii !== undefined) return ascii;
+  const length = pass(text);
+  return length < 0 ? encodeUtf8(text) : copies.ofWords(passingWords, 0, length);
+}
+
+/** Encodes a text into `passing` and returns its length there; -1 if it is too long, or has no UTF-8 form. */
+function pass(text: string): number {
+  if (text.length > PASSING_TEXT_MAX) return -1;
+  const { written } = encoder.encodeInto(text, passing);
+  return written === text.length || text.isWellFormed() ? written : -1;
 }
 
 function toBytes(input: unknown, what: string): Uint8Array {

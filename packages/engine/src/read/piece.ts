@@ -10,7 +10,7 @@
  * Invariants:
  * - Only rows of pieces are copied. Nothing but a row refers to its bytes: whoever has it may write to them.
  */
-import { EMPTY_BYTES, writeBytes } from '@clortho/base';
+import { bytesOf, EMPTY_BYTES, writeBytes } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import type { Block } from '@clortho/sst';
 import type { ScanRow } from '../api.ts';
@@ -113,9 +113,7 @@ export class Piece {
     const keyAt = room.cut(bytes);
     const valueAt = keyAt + keyEnd - keyStart;
     writeBytes(room.bytes, keyAt, block.keyBytes, keyStart, keyEnd);
-    // Not `subarray`, which takes longer.
-    const { buffer, byteOffset } = block.valueWords;
-    room.bytes.set(new Uint8Array(buffer, byteOffset + valueStart, valueEnd - valueStart), valueAt);
+    room.bytes.set(bytesOf(block.valueWords, valueStart, valueEnd), valueAt);
     for (let piece = first; piece !== last.next; piece = piece.next as Piece) {
       if (piece.block !== block) continue;
       piece.#memory = room.memory;

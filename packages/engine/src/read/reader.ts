@@ -6,7 +6,7 @@
  * - A read that loses a file to garbage collection starts over on a newer view, a scan where it left off and at
  *   the same times, a history below its last version; a file that is missing although it is live is `CLORTHO_CORRUPT`.
  */
-import { abortable, type Clock, copyBytes, type KeyInterval, throwIfAborted } from '@clortho/base';
+import { abortable, type Clock, type KeyInterval, throwIfAborted } from '@clortho/base';
 import {
   allFiles,
   type FamilyFiles,
@@ -26,7 +26,7 @@ import type {
   Timestamp,
 } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
-import { checkKeys, keyBytes } from '../input/bytes.ts';
+import { checkKeys, heldKeyBytes, keyBytes } from '../input/bytes.ts';
 import { KeyList } from '../input/key-list.ts';
 import { checkReadNames } from '../input/known-options.ts';
 import { keyIntervalOf, ownedToken } from '../input/range.ts';
@@ -121,9 +121,9 @@ export class Reader {
     throwIfAborted(options.signal);
     const bytes = keyBytes(key);
     const turn = this.#context.turns.wait(1);
-    if (turn !== undefined) return this.#getAfter(turn, copyBytes(bytes), ownedRead(options));
+    if (turn !== undefined) return this.#getAfter(turn, heldKeyBytes(key, bytes), ownedRead(options));
     const found = this.#find(bytes, options.family, options);
-    return found === NOT_RESIDENT ? this.#load(copyBytes(bytes), ownedRead(options)) : found;
+    return found === NOT_RESIDENT ? this.#load(heldKeyBytes(key, bytes), ownedRead(options)) : found;
   }
 
   /** Returns the timestamp of the visible version of a key in the newest state of `view`, or of a newer view. */

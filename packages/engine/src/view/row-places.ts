@@ -10,12 +10,12 @@
  * - No handle is used twice: a slot of a block that was let go of finds nothing, and is free.
  */
 import {
-  compareSlices,
-  EMPTY_BYTES,
+  equalSlices,
   fetched,
   freeMemory,
   type Hash64,
-  hashBytes,
+  hasBytesAt,
+  hashWords,
   unfilledMemory,
 } from '@clortho/base';
 import { type Block, PUT } from '@clortho/sst';
@@ -74,7 +74,7 @@ export class RowPlaces {
   readonly #files = new Map<string, PlacedFile>();
   /** By handle. Not one object for each: that would be one more wait. */
   readonly #fileOf: string[] = [NO_FILE];
-  readonly #keysOf: Uint8Array[] = [EMPTY_BYTES];
+  readonly #keysOf: DataView[] = [NO_WORDS];
   readonly #valuesOf: DataView[] = [NO_WORDS];
   #blocks = 0;
   /** The first word of the slot that was found last. */
@@ -153,13 +153,14 @@ export class RowPlaces {
     this.#files.set(file, placed);
     placed.handles.set(block, handle);
     this.#fileOf.push(file);
-    this.#keysOf.push(block.keyBytes);
+    const keys = new DataView(block.keyBytes.buffer, block.keyBytes.byteOffset, block.keyBytes.length);
+    this.#keysOf.push(keys);
     this.#valuesOf.push(block.valueWords);
     this.#blocks += 1;
     // The first row is left out: its key may have a newer one in the block before.
     for (let from = 1; from < block.rows && block.valueStartAt(from) <= START_MAX; from += ROWS_AT_ONCE) {
       const to = Math.min(from + ROWS_AT_ONCE, block.rows);
-      this.#fetchWindows(block, from, to);
+      this.#fetchWindows(block, keys, from, to);
       const rows = this.#addRows(handle, block, from, to, mark);
       placed.rows += rows;
       this.rows += rows;
@@ -175,7 +176,7 @@ export class RowPlaces {
     this.rows -= placed.rows;
     for (const handle of placed.handles.values()) {
       this.#fileOf[handle] = NO_FILE;
-      this.#keysOf[handle] = EMPTY_BYTES;
+      this.#keysOf[handle] = NO_WORDS;
       this.#valuesOf[handle] = NO_WORDS;
     }
   }
@@ -197,31 +198,29 @@ export class RowPlaces {
   /** Shows the row of a slot, whose key and value are fetched side by side, and tells whether it has the key. */
   #show(at: number, handle: number, key: Uint8Array): boolean {
     const starts = this.#words[at + 2] as number;
-    const keys = this.#keysOf[handle] as Uint8Array;
+    const keys = this.#keysOf[handle] as DataView;
     const values = this.#valuesOf[handle] as DataView;
     const keyStart = starts >>> 16;
     const start = starts & START_MAX;
     const end = start + ((this.#words[at + 1] as number) & VALUE_BYTES_MAX);
     if (start < end)
       fetched[0] =
-        (keys[keyStart] as number) +
+        keys.getUint8(keyStart) +
         values.getUint8(start) +
         values.getUint8((start + end) >>> 1) +
         values.getUint8(end - 1);
     this.#found = at;
     this.valueStart = start;
     this.valueEnd = end;
-    for (let index = key.length - 1; index >= 0; index -= 1)
-      if (keys[keyStart + index] !== key[index]) return false;
-    return true;
+    return hasBytesAt(keys, keyStart, key);
   }
 
   /** Notes the homes and names of the rows `[from, to)`, and has their windows fetched side by side. */
-  #fetchWindows(block: Block, from: number, to: number): void {
+  #fetchWindows(block: Block, keys: DataView, from: number, to: number): void {
     for (let row = from; row < to; row += 1) {
       const start = block.keyStartAt(row);
       const end = block.keyStartAt(row + 1);
-      hashBytes(block.keyBytes, start, end, rowHash);
+      hashWords(keys, start, end, rowHash);
       homes[row - from] = this.#homeOf(rowHash.low);
       names[row - from] = nameOf(rowHash.high, end - start);
     }
@@ -267,7 +266,7 @@ function isPlaceable(block: Block, row: number): boolean {
     valueStart <= START_MAX &&
     block.valueStartAt(row + 1) - valueStart <= VALUE_BYTES_MAX &&
     block.kindAt(row) === PUT &&
-    compareSlices(keyBytes, block.keyStartAt(row - 1), keyStart, keyBytes, keyStart, keyEnd) !== 0
+    !equalSlices(keyBytes, block.keyStartAt(row - 1), keyStart, keyBytes, keyStart, keyEnd)
   );
 }
 
