@@ -52,6 +52,11 @@ export function checkValue(value: Value, number: number): void {
   if (!isRight) throw new Error(`a wrong value for row ${number}: ${value?.length ?? 'none'} bytes`);
 }
 
+/** Throws if there is a value. */
+export function checkAbsent(value: unknown): void {
+  if (value !== undefined && value !== null) throw new Error('a value for a key that was never written');
+}
+
 /** Throws unless a row of a scan has the right lengths. */
 export function checkRow(keyLength: number, valueLength: number): void {
   if (keyLength !== KEY_BYTES || valueLength !== VALUE_BYTES) throw new Error('a scan gave a wrong row');

@@ -6,7 +6,7 @@ import { importPeer, peerNamed } from '../peers.ts';
 import { MANY_KEYS, READ_CALLERS, SHORT_SCAN_ROWS } from '../workloads.ts';
 import { callFor, loopFor } from './callers.ts';
 import { comeToRest } from './come-to-rest.ts';
-import { absentKey, checkRow, checkValue, keyOfNumber, rowsheet } from './dataset.ts';
+import { absentKey, checkAbsent, checkRow, checkValue, keyOfNumber, rowsheet } from './dataset.ts';
 import { KEEP_MS, LOAD_IN_FLIGHT, ROUND_SECONDS_MOST } from './opening.ts';
 import { measured, type RunSetup, type Sample } from './sample.ts';
 import { writeRows } from './write-rows.ts';
@@ -115,10 +115,6 @@ function firstRows(driver: Driver, rows: number): Readonly<Record<string, Work>>
     driver.scanFrom(first, rows, (key, value) => look(key.length, value.length, value[0]));
   const work: Work = (seconds) => repeatFor(seconds, () => lookAtAll(scan, rows));
   return { scan: work, 'scan-chunks': work };
-}
-
-function checkAbsent(value: unknown): void {
-  if (value !== undefined && value !== null) throw new Error('a value for a key that was never written');
 }
 
 /** Scans all rows again and again; at least once. */
