@@ -25,7 +25,11 @@ export default defineConfig({
     // Modules have no state of their own, so files can share a process. With one for each, two fifths of all the time
     // went into starting processes and loading the same modules a hundred times.
     isolate: false,
-    setupFiles: ['scripts/test/leave-nothing.ts', 'scripts/test/report-in-time.ts'],
+    setupFiles: [
+      'scripts/test/equal-bytes.ts',
+      'scripts/test/leave-nothing.ts',
+      'scripts/test/report-in-time.ts',
+    ],
     // By default one core stays idle, which is half of a small machine. And a third of the time, tests only wait.
     maxWorkers: Math.ceil(availableParallelism() * 1.5),
     sequence: { sequencer: LongestFirst },
