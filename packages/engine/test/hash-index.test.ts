@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { HashIndex } from '../src/view/hash-index.ts';
 import { text } from './support/answers.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
 
 const MIB = 1024 * 1024;
 
@@ -266,6 +267,42 @@ describe('a store with a hash index', () => {
     expect(Math.abs((await rowsAfterMerge()) / ROWS - 0.95)).toBeLessThan(0.05);
     await check(store, model);
     await store.close();
+  });
+
+  it.each([
+    ['output by output', false],
+    ['after all blocks, once a scan has had to fetch one', true],
+  ])('indexes what a merge wrote %s', async (_, isScanned) => {
+    const backends = newBackends();
+    const unread = new Set<string>();
+    let indexed: number[] | undefined;
+    const objects = hookedObjects(backends.objects, async (call, key) => {
+      if (call === 'put' && indexed !== undefined) unread.add(key);
+      if (call !== 'get' || !unread.delete(key)) return;
+      if (isScanned && indexed?.length === 0)
+        for await (const { key } of store.scan({ limit: 1 })) expect(text(key)).toBe(keyOf(0));
+      indexed?.push((await store.stats()).hashIndex.rows);
+    });
+    await using store: Store = await open('memory:', {
+      ...options,
+      registers: backends.registers,
+      objects: { ...objects, isLocal: true },
+      tableBytes: MIB,
+      families: { default: { codec: 'none' } },
+      tuning: { threads: 0, fileBytes: MIB / 8 },
+    });
+    const model = new Map<string, string>();
+    await load(store, model, 'first'.repeat(10));
+    await load(store, model, 'second', 100);
+    await store.compact();
+    await store.warm();
+    await check(store, model);
+    await load(store, model, 'third', 100);
+    indexed = [];
+    await store.compact();
+    expect(indexed.length).toBeGreaterThan(5);
+    expect((indexed.at(-1) as number) < ROWS / 2).toBe(isScanned);
+    expect((await store.stats()).hashIndex.rows).toBeGreaterThan(0.9 * ROWS);
   });
 
   it('leaves rows that are read again and again to those that are known, and no others', async () => {

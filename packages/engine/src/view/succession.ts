@@ -8,7 +8,7 @@
  *
  * Invariants:
  * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
- * - They are indexed, too, where most rows of the inputs were.
+ * - They are indexed, too, where most rows of the inputs were: output by output until a reader has fetched a block itself, then after all blocks.
  * - Inputs go early where memory is tight: they are not worth another block, nor the index.
  * - No request leaves this machine for them. Outputs that lie on it are read again; others are held from their upload until the blocks are
  *   there, {@link HELD_BYTES_MAX} of them at most.
@@ -104,12 +104,16 @@ export class Succession {
   async complete(committed: readonly FileEntry[], signal: AbortSignal): Promise<void> {
     const heirs = this.#heirs.filter(({ file }) => committed.some(({ id }) => id === file.id));
     const pace = new Pace(this.#clock, 1, SLICE_MS);
-    // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
-    for (const heir of heirs) await this.#load(heir, pace, signal).catch(() => undefined);
-    this.#releaseBefore(undefined);
-    // Afterwards: scans and reads of the past wait for blocks, and nobody waits for the index.
-    for (const heir of heirs)
-      if (this.#wasIndexed && isWorthIndexing(heir.file)) await this.#index(heir, pace, signal);
+    const unindexed: Heir[] = [];
+    for (const [at, heir] of heirs.entries()) {
+      // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
+      const leftOut = await this.#load(heir, pace, signal).catch(() => undefined);
+      this.#releaseBefore(heirs[at + 1]);
+      // Inputs do not answer scans and reads of the past: these wait for blocks, and nobody waits for the index.
+      if (leftOut !== 0 || unindexed.length > 0) unindexed.push(heir);
+      else await this.#index(heir, pace, signal);
+    }
+    for (const heir of unindexed) await this.#index(heir, pace, signal);
   }
 
   /** Lets go of all bytes, of the inputs, and of the files that were not committed. */
@@ -134,16 +138,24 @@ export class Succession {
     }
   }
 
-  async #load(heir: Heir, pace: Pace, signal: AbortSignal): Promise<void> {
+  /** Returns how many of the wanted blocks it has not decoded itself. */
+  async #load(heir: Heir, pace: Pace, signal: AbortSignal): Promise<number> {
+    let left = heir.wanted.reduce((sum, { first, end }) => sum + end - first, 0);
+    const onBlock = (): Promise<void> | undefined => {
+      left -= 1;
+      return pace.step();
+    };
     const claim = (): boolean => {
       this.#releaseBefore(heir);
       return this.#isWanted(heir, signal);
     };
     for (const { first, end } of heir.wanted)
-      if (claim()) await heir.sst.loadBlocks(first, end, claim, signal, () => pace.step());
+      if (claim()) await heir.sst.loadBlocks(first, end, claim, signal, onBlock);
+    return left;
   }
 
   async #index(heir: Heir, pace: Pace, signal: AbortSignal): Promise<void> {
+    if (!this.#wasIndexed || !isWorthIndexing(heir.file)) return;
     for (const { first, end } of heir.wanted) {
       for (let ordinal = first; ordinal < end && this.#isWanted(heir, signal); ordinal += 1) {
         this.#tables.indexBlock(heir.file, ordinal);
