@@ -60,6 +60,12 @@ export function writeWords(target: DataView, at: number, source: DataView, start
     target.setFloat64(to + 16, third, true);
     target.setFloat64(to + 24, fourth, true);
   }
+  for (; from + 16 <= end; from += 16, to += 16) {
+    target.setInt32(to, source.getInt32(from, true), true);
+    target.setInt32(to + 4, source.getInt32(from + 4, true), true);
+    target.setInt32(to + 8, source.getInt32(from + 8, true), true);
+    target.setInt32(to + 12, source.getInt32(from + 12, true), true);
+  }
   for (; from + 4 <= end; from += 4, to += 4) target.setInt32(to, source.getInt32(from, true), true);
   for (; from < end; from += 1, to += 1) target.setUint8(to, source.getUint8(from));
 }

@@ -2,10 +2,11 @@
 import { expect, it } from 'vitest';
 import { open } from '../src/index.ts';
 import { heldKeyBytes, keyBytes } from '../src/input/bytes.ts';
+import { keyIntervalOf } from '../src/input/range.ts';
 import { valueOfWords } from '../src/read/value-of.ts';
 import { text } from './support/answers.ts';
 
-const LENGTHS = [1, 11, 12, 16, 17, 24, 65, 208, 209, 255, 256, 257, 1024, 1025, 4096, 16_384, 16_385];
+const LENGTHS = [1, 11, 12, 24, 28, 29, 65, 208, 209, 255, 256, 257, 1024, 1025, 4096, 16_384, 16_385];
 const KEYS = LENGTHS.flatMap((length) =>
   ['a', 'é', '語', '😀'].map((last) => last.padStart(length, 'k')).concat('漢'.repeat(length)),
 );
@@ -34,4 +35,8 @@ it.each(LENGTHS)('a held key of %i bytes shares nothing with its caller, nor wit
   given.fill(0);
   expect(held).toEqual(new Uint8Array(length).fill(1));
   expect(held.buffer === value.buffer).toBe(false);
+});
+
+it('a bound, which a transaction keeps, keeps no memory but its own', () => {
+  expect(keyIntervalOf({ gte: 'k'.repeat(40) }).start.buffer.byteLength).toBe(40);
 });

@@ -1,7 +1,7 @@
 /** Key ranges as users of a store write them. */
 import { ClorthoError, intervalOf, type KeyInterval } from '@clortho/base';
 import type { Bytes, ChunkOptions, HistoryOptions, KeyRange, Prune, ScanOptions } from '../api.ts';
-import { keyBytes, owned } from './bytes.ts';
+import { keyBytes, owned, ownedKeyBytes } from './bytes.ts';
 import { checkFunction, checkNames, checkScanNames, copyOptions, isRecord } from './known-options.ts';
 import { ownedTime } from './time.ts';
 
@@ -134,5 +134,7 @@ function checkFlag(flag: boolean | undefined, name: string): void {
 }
 
 function boundBytes(bound: Bytes | undefined, what: string): Uint8Array | undefined {
+  // A transaction keeps the bounds of all its scans, and each would keep a slab.
+  if (typeof bound === 'string') return ownedKeyBytes(bound, what);
   return bound === undefined ? undefined : keyBytes(bound, what);
 }
