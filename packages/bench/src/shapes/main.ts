@@ -40,7 +40,7 @@ await runBench({
     }
     const about = [
       `Times LMDB's rate; medians of rounds in which two processes take turns. Each store has ${megabytes} MB of rows, all in memory, and returns values that the caller owns.`,
-      'LMDB is always given its keys as texts.',
+      'LMDB is always given its keys as texts, and its scans return them so, which is more work than Clortho has with bytes.',
     ];
     return { about, sections };
   },

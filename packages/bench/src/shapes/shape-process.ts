@@ -58,6 +58,13 @@ function valueOf({ valueBytes }: Shape, number: number, random: Random): Uint8Ar
   return value;
 }
 
+/** Returns how many rows are left from each of the last ones on, by its number. */
+function lastRows({ keyOf }: Shape, rows: number): Map<number, number> {
+  const all = Array.from({ length: rows }, (_, row) => ({ number: 2 * row, key: keyOf(2 * row) }));
+  all.sort((left, right) => (left.key < right.key ? 1 : -1));
+  return new Map(all.slice(0, SHORT_SCAN_ROWS).map(({ number }, at) => [number, at + 1]));
+}
+
 function worksOf(
   driver: Driver,
   shape: Shape,
@@ -66,6 +73,7 @@ function worksOf(
 ): Works {
   const present = asked.map(keyOf);
   const absent = asked.map((number) => keyOf(number + 1));
+  const nearEnd = lastRows(shape, asked.length);
   const check = (value: Value, at: number): void => {
     const number = asked[at] as number;
     if (
@@ -103,13 +111,17 @@ function worksOf(
       1,
       Math.floor(asked.length / MANY_KEYS),
       (at) => driver.getMany(present.slice(at * MANY_KEYS, (at + 1) * MANY_KEYS)),
-      (values, at) => values.forEach((value, index) => check(value, at * MANY_KEYS + index)),
+      (values, at) => {
+        for (let index = 0; index < MANY_KEYS; index += 1) check(values[index], at * MANY_KEYS + index);
+      },
     ),
-    scan: cycling(1, asked.length, (at) => {
+    scan: cycling(1, asked.length, async (at) => {
       let rows = 0;
-      return driver.scanFrom(present[at] as Key, SHORT_SCAN_ROWS, (_, value) => {
+      await driver.scanFrom(present[at] as Key, SHORT_SCAN_ROWS, (_, value) => {
         if (rows++ === 0) check(value, at);
       });
+      if (rows !== (nearEnd.get(asked[at] as number) ?? SHORT_SCAN_ROWS))
+        throw new Error(`a scan gave ${rows} rows`);
     }),
   };
 }
