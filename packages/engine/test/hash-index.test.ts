@@ -275,13 +275,14 @@ describe('a store with a hash index', () => {
   ])('indexes what a merge wrote %s', async (_, isScanned) => {
     const backends = newBackends();
     const unread = new Set<string>();
-    let indexed: number[] | undefined;
+    const indexed: number[] = [];
+    let isWatched = false;
     const objects = hookedObjects(backends.objects, async (call, key) => {
-      if (call === 'put' && indexed !== undefined) unread.add(key);
+      if (call === 'put' && isWatched) unread.add(key);
       if (call !== 'get' || !unread.delete(key)) return;
-      if (isScanned && indexed?.length === 0)
+      if (isScanned && indexed.length === 0)
         for await (const { key } of store.scan({ limit: 1 })) expect(text(key)).toBe(keyOf(0));
-      indexed?.push((await store.stats()).hashIndex.rows);
+      indexed.push((await store.stats()).hashIndex.rows);
     });
     await using store: Store = await open('memory:', {
       ...options,
@@ -298,7 +299,7 @@ describe('a store with a hash index', () => {
     await store.warm();
     await check(store, model);
     await load(store, model, 'third', 100);
-    indexed = [];
+    isWatched = true;
     await store.compact();
     expect(indexed.length).toBeGreaterThan(5);
     expect((indexed.at(-1) as number) < ROWS / 2).toBe(isScanned);
