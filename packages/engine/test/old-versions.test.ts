@@ -8,13 +8,14 @@ import { noise } from './support/noise.ts';
 const KEYS = ['a', 'b', 'c'];
 const COMMITS = 200;
 const VALUE_BYTES = 50_000;
+const RUNS = 5;
 
 it.each(['delta', 'history'])('a scan passes over the blocks of old versions in %s', async (tier) => {
   const backends = newBackends();
   const options: OpenOptions = {
     ...backends,
     time: 'external',
-    tuning: { threads: 0, baseBytes: 2 ** 30, deltaRuns: 2, headFileBytes: 0 },
+    tuning: { threads: 0, baseBytes: 2 ** 30, deltaRuns: RUNS, headFileBytes: 0 },
   };
   const writer = await open('memory:', options);
   for (let timestamp = 1; timestamp <= COMMITS; timestamp += 1) {
@@ -23,6 +24,10 @@ it.each(['delta', 'history'])('a scan passes over the blocks of old versions in 
       rows.map((row) => ({ type: 'put', ...row })),
       { timestamp },
     );
+    // Every run costs a scan some blocks: which ones there are must not depend on how far merges have come.
+    await expect
+      .poll(async () => (await writer.stats()).totals.delta.runs, { interval: 1, timeout: 60_000 })
+      .toBeLessThanOrEqual(RUNS);
   }
   if (tier === 'history') await writer.compact();
   await writer.close();
