@@ -7,5 +7,6 @@ import { crc32 } from 'node:zlib';
  * `checksum(b, checksum(a))` equals the checksum of `a` followed by `b`.
  */
 export function checksum(bytes: Uint8Array, seed = 0): number {
-  return crc32(bytes, seed);
+  // An empty buffer may have no address, for which zlib answers 0 whatever the seed.
+  return bytes.length === 0 ? seed : crc32(bytes, seed);
 }

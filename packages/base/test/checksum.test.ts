@@ -26,6 +26,10 @@ test('it continues from a seed', () => {
   expect(checksum(EMPTY_BYTES, 7)).toBe(7);
 });
 
+test('no bytes leave the seed as it is, even if they have no address', () => {
+  expect(checksum(new Uint8Array(new ArrayBuffer(0)), 7)).toBe(7);
+});
+
 test('every single flipped bit changes it', () => {
   fc.assert(
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 64 }), fc.nat(), (bytes, place) => {
