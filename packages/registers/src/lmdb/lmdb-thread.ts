@@ -4,7 +4,7 @@
  *     store ──▶ reads, pages ───────────────▶ thread link ──▶ LMDB thread
  *           └─▶ swaps ──▶ swap queue ──▶ group ──┘
  *
- * A thread takes a tenth of a second to start, and begins when it is needed, or a moment after the store was opened. Until it
+ * A thread takes a tenth of a second to start, and begins when it is needed, or in the first lull after the store was opened. Until it
  * answers, and while it waits for another process that writes, registers are read from the file itself.
  *
  * Invariants:
@@ -12,6 +12,7 @@
  * - A thread that died is replaced by the next call; calls it had say so. After the end none is started.
  * - Once another file is at the path, or none, every call fails.
  */
+import { performance } from 'node:perf_hooks';
 import { type Clock, ClorthoError, equalBytes, isBytes, isClorthoError } from '@clortho/base';
 import { decodeEnvelope } from '../envelope.ts';
 import type { Register, RegisterChange, SwapResult } from '../register-store.ts';
@@ -47,8 +48,10 @@ export interface LmdbThread {
   end(): Promise<void>;
 }
 
-/** How long a thread is not started that nobody needs yet: whoever opens a store to read a few rows is faster without. */
-const START_MS = 50;
+/** A thread that nobody needs yet is started after so long a lull: whoever opens a store to read a few rows is faster without. */
+const LULL_MS = 50;
+/** How long a lull is waited for. */
+const START_MS_MAX = 250;
 
 /** Where several processes open a new file at the same moment, LMDB fails now and then: its thread ends, and another one is started. */
 const TRIES_MAX = 3;
@@ -103,8 +106,7 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
       if (isThere) return;
       if (await holdsRegisters(file)) {
         // Should this fail, the next call that needs the thread meets the same, and says so.
-        clock
-          .sleep(START_MS, ended.signal)
+        lull(clock, ended.signal)
           .then(() => {
             checkSameFile?.();
             return prepare(create);
@@ -139,6 +141,15 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
       limits.rest();
     },
   };
+}
+
+/** Waits until the event loop is idle for most of the time. A fixed delay would end amid the first reads of a slow machine. */
+async function lull(clock: Clock, signal: AbortSignal): Promise<void> {
+  for (let waited = 0; waited < START_MS_MAX; waited += LULL_MS) {
+    const idleBefore = performance.nodeTiming.idleTime;
+    await clock.sleep(LULL_MS, signal);
+    if (performance.nodeTiming.idleTime - idleBefore > LULL_MS / 2) return;
+  }
 }
 
 async function holdsRegisters(file: RegisterFile): Promise<boolean> {

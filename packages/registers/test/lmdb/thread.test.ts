@@ -3,10 +3,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
-import { systemClock } from '@clortho/base';
+import { type Clock, systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { expect, onTestFinished, test } from 'vitest';
 import { deadlines, REST_MS } from '../../src/lmdb/deadlines.ts';
+import { lmdbRegisterStore } from '../../src/lmdb/lmdb.ts';
 import { type LmdbThread, lmdbThread } from '../../src/lmdb/lmdb-thread.ts';
 import { GROUP_BEGUN, moveGroup, type SwapOutcome } from '../../src/lmdb/messages.ts';
 import { type SendGroup, swapQueue } from '../../src/lmdb/swap-queue.ts';
@@ -125,11 +126,15 @@ test('what waits is bounded in number and in bytes', async () => {
 });
 
 /** A thread on a new file, and the workers that it started. */
-async function realThread(): Promise<{ thread: LmdbThread; workers: Worker[] }> {
+async function realThread(
+  clock: Clock = systemClock,
+  hasFile = false,
+): Promise<{ thread: LmdbThread; workers: Worker[] }> {
   const directory = await mkdtemp(join(tmpdir(), 'clortho-registers-'));
+  if (hasFile) await (await lmdbRegisterStore(directory, { create: true })).close();
   const workers: Worker[] = [];
   const thread = lmdbThread(join(directory, 'registers.mdb'), {
-    clock: systemClock,
+    clock,
     timeoutMs: 20_000,
     startWorker: (start) => {
       const worker = startWorker(start);
@@ -144,6 +149,24 @@ async function realThread(): Promise<{ thread: LmdbThread; workers: Worker[] }> 
   await thread.prepare(true);
   return { thread, workers };
 }
+
+test('a thread that nobody needs is not started beside a busy event loop, for a quarter of a second', async () => {
+  const clock = virtualClock();
+  const { workers } = await realThread(clock, true);
+  await clock.advance(249);
+  expect(workers.length).toBe(0);
+  await clock.advance(1);
+  expect(workers.length).toBe(1);
+});
+
+test('a thread that nobody needs is started in the first lull', async () => {
+  const clock = virtualClock();
+  const { workers } = await realThread(clock, true);
+  const idleBefore = performance.nodeTiming.idleTime;
+  while (performance.nodeTiming.idleTime - idleBefore < 50) await systemClock.sleep(50);
+  await clock.advance(50);
+  expect(workers.length).toBe(1);
+});
 
 test('a thread that died is replaced, and what was written is there', async () => {
   const { thread, workers } = await realThread();
