@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { type Bar, BEST } from '../src/peers/bars.ts';
-import { bestPeer, judge, missed } from '../src/peers/judge.ts';
+import { bestPeer, judge, missed, workloadNamed } from '../src/peers/judge.ts';
+import { peerNamed } from '../src/peers/peers.ts';
 import { type Line, type Results, summaryOf } from '../src/peers/results.ts';
 import type { Sample } from '../src/peers/run/sample.ts';
+import { chosen, roundsOf } from '../src/peers/schedule.ts';
 import { alignedText, barTable, markdownTable, medianTable, stallTable } from '../src/peers/table.ts';
 
 const MIB = 2 ** 20;
@@ -102,4 +104,13 @@ test('it has the bars of a workload that a store is missing in, and none of one 
   const text = alignedText(barTable(results));
   expect(text).toMatch(/get hot, async, 64 callers +slatedb .* not measured/);
   expect(text).not.toMatch(/YCSB/);
+});
+
+test.each([
+  ['scan-50', [21, 21, 3, 21]],
+  ['durable-8', [5, 5, 5, 5]],
+  ['get', [3, 3, 3, 3]],
+])('all rounds of %s are for both sides of its bars, and for kernels', (name, rounds) => {
+  const peers = ['clortho', 'lmdb', 'classic-level', 'searched-scans'].map(peerNamed);
+  expect(peers.map((peer) => roundsOf(peer, workloadNamed(name), chosen([name])[0]!))).toEqual(rounds);
 });

@@ -12,7 +12,8 @@
 import { systemClock } from '@clortho/base';
 import type { Progress } from '../report/progress.ts';
 import type { Subject } from '../workload/subject.ts';
-import type { Peer, Skipped } from './peers.ts';
+import { BARS, BEST } from './bars.ts';
+import { CLORTHO, type Peer, type Skipped } from './peers.ts';
 import { type Plan, Processes, takesPart } from './processes.ts';
 import type { Line, Results } from './results.ts';
 import { ROUNDS_MOST } from './run/opening.ts';
@@ -44,6 +45,16 @@ export async function compare(
   if (groups.some(({ loaded }) => loaded !== 'no')) await run.load();
   for (const group of groups) await run.group(group);
   return { lines: run.lines, skipped: run.skipped };
+}
+
+/** Returns how often a store is measured: the further rounds of a line are for those that one of its bars compares. */
+export function roundsOf(peer: Peer, { name, rounds }: Workload, group: Group): number {
+  const isCompared = BARS.some(
+    ({ workload, against }) => workload === name && (against === BEST || against === peer.name),
+  );
+  return isCompared || peer.name === CLORTHO || peer.isKernel === true
+    ? (rounds ?? group.rounds)
+    : group.rounds;
 }
 
 class Comparison {
@@ -103,8 +114,9 @@ class Comparison {
     const { rounds = group.rounds } = workload;
     for (let round = 0; round < rounds; round += 1) {
       this.#progress.begin(`${workload.name}: round ${round + 1} of ${rounds}`);
-      const first = round % Math.max(1, peers.length);
-      for (const peer of [...peers.slice(first), ...peers.slice(0, first)]) {
+      const due = peers.filter((peer) => round < roundsOf(peer, workload, group));
+      const first = round % Math.max(1, due.length);
+      for (const peer of [...due.slice(first), ...due.slice(0, first)]) {
         if (!present.has(peer) || slow.has(peer.name)) continue;
         const isThere = await this.#orLeave(peer, workload.name, async () => {
           const began = systemClock.monotonic();
