@@ -1,15 +1,13 @@
 /** Copies of bytes for callers to keep, cut from {@link Slabs}. */
 import { copyBytes, writeBytes } from './bytes.ts';
 import { Slabs } from './slabs.ts';
-import { bytesOf, writeWords } from './words.ts';
+import { bytesOf, WORDS_BYTES_MAX, writeWords } from './words.ts';
 
 const SLAB_BYTES = 16 * 1024;
 /** The runtime keeps arrays up to this size in its own heap, where they are cheap. */
 const OWN_BYTES_MAX = 64;
 /** A longer copy has memory of its own, so that little of a slab is left over. */
 const POOLED_BYTES_MAX = 1024;
-/** Longer ones are copied by the runtime. */
-const WORDS_BYTES_MAX = 208;
 
 /** Makes copies that the caller owns; up to 1 KiB they may share their `buffer` with others of this pool. */
 export class CopyPool {

@@ -8,9 +8,11 @@
 /** The most bytes that {@link wordsOf} takes. */
 export const STAGED_BYTES_MAX = 4096;
 /** From so many bytes on, to copy them and go by words is faster than to go by bytes, … */
-const WORDS_BYTES_MIN = 12;
+const COMPARED_BYTES_MIN = 12;
 /** … and up to so many, faster than to call the runtime. */
-const WORDS_BYTES_MAX = 256;
+const COMPARED_BYTES_MAX = 256;
+/** Up to so many bytes, {@link writeWords} is faster than to make a view and have the runtime copy it. */
+export const WORDS_BYTES_MAX = 208;
 
 const staged = new Uint8Array(STAGED_BYTES_MAX);
 const stagedWords = new DataView(staged.buffer);
@@ -24,8 +26,8 @@ export function wordsOf(bytes: Uint8Array): DataView {
 /** Tells whether `words` have all of `bytes` from `at` on. There must be as many. */
 export function hasBytesAt(words: DataView, at: number, bytes: Uint8Array): boolean {
   const { length } = bytes;
-  if (length > WORDS_BYTES_MAX) return Buffer.compare(bytesOf(words, at, at + length), bytes) === 0;
-  if (length < WORDS_BYTES_MIN) {
+  if (length > COMPARED_BYTES_MAX) return Buffer.compare(bytesOf(words, at, at + length), bytes) === 0;
+  if (length < COMPARED_BYTES_MIN) {
     for (let index = 0; index < length; index += 1)
       if (words.getUint8(at + index) !== bytes[index]) return false;
     return true;
@@ -42,7 +44,7 @@ export function bytesOf(words: DataView, start: number, end: number): Uint8Array
 }
 
 /**
- * Writes `source[start, end)` to `target` from `at`: up to some 200 bytes this is faster than anything else, and it leaves no view
+ * Writes `source[start, end)` to `target` from `at`: up to {@link WORDS_BYTES_MAX} this is faster than anything else, and it leaves no view
  * behind. The two do not overlap.
  */
 export function writeWords(target: DataView, at: number, source: DataView, start: number, end: number): void {

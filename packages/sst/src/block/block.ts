@@ -9,7 +9,7 @@
  * Invariants:
  * - Immutable: views of its arrays stay valid for as long as they are referenced, whatever the cache does.
  */
-import { fetched, writeBytes, writeWords } from '@clortho/base';
+import { fetched, WORDS_BYTES_MAX, writeBytes, writeWords } from '@clortho/base';
 import type { Integers } from '../column/integers.ts';
 import { type Keys, keysWeight, ROW_TABLE } from '../column/keys.ts';
 import { countBefore, countShortOf, hasKeyAt, likelyRowOf } from '../column/search-keys.ts';
@@ -22,9 +22,6 @@ const OVERHEAD_BYTES = 680;
 
 /** So many rows of the row table fit into a line of the processor's cache, and more timestamps. */
 const LINE_ROWS = 5;
-
-/** Up to so many bytes are copied faster word by word. */
-const WORDS_BYTES_MAX = 208;
 
 /** Rows as columns to write to: row i has the key `keyBytes[keyStarts[i], keyStarts[i + 1])`, the value likewise, and `timestamps[i]`. */
 export interface RowColumns {

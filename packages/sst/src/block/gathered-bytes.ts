@@ -1,12 +1,10 @@
 /** The keys or the values of the block in progress, back to back, in memory of their own or of a merge. */
-import { writeBytes, writeWords } from '@clortho/base';
+import { WORDS_BYTES_MAX, writeBytes, writeWords } from '@clortho/base';
 import type { Slices } from './chosen-rows.ts';
 import type { WorkMemory } from './work-memory.ts';
 
-/** Up to this, words are copied faster than `copyWithin` begins, … */
+/** Up to this, words are copied faster than `copyWithin` begins. */
 const WORDS_BYTES_MAX_WITHIN = 96;
-/** … and faster than a view is made for `set`. */
-const WORDS_BYTES_MAX = 240;
 
 /** `bytes[start, end)` is what was gathered; growing replaces `bytes` and moves it. */
 export class GatheredBytes {
