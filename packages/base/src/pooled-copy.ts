@@ -6,7 +6,7 @@ import { bytesOf, WORDS_BYTES_MAX, writeWords } from './words.ts';
 const SLAB_BYTES = 16 * 1024;
 /** The runtime keeps arrays up to this size in its own heap, where they are cheap. */
 const OWN_BYTES_MAX = 64;
-/** A longer copy has memory of its own, so that little of a slab is left over. */
+/** A longer copy has memory of its own, so that little of a slab is left over. Made from a view, it is not filled with zeros first. */
 const POOLED_BYTES_MAX = 1024;
 
 /** Makes copies that the caller owns; up to 1 KiB they may share their `buffer` with others of this pool. */
@@ -16,7 +16,7 @@ export class CopyPool {
   /** Returns a copy of `bytes[start, end)`. */
   ofBytes(bytes: Uint8Array, start: number, end: number): Uint8Array {
     const length = end - start;
-    if (length > POOLED_BYTES_MAX) return copyBytes(bytes, start, end);
+    if (length > POOLED_BYTES_MAX) return new Uint8Array(bytes.subarray(start, end));
     const slabs = this.#slabs;
     const at = slabs.cut(length);
     writeBytes(slabs.bytes, at, bytes, start, end);
@@ -26,7 +26,7 @@ export class CopyPool {
   /** Returns a copy of `words[start, end)`, which lie within them; faster than {@link CopyPool.ofBytes} for a part of an array. */
   ofWords(words: DataView, start: number, end: number): Uint8Array {
     const length = end - start;
-    if (length > POOLED_BYTES_MAX) return copyBytes(bytesOf(words, start, end));
+    if (length > POOLED_BYTES_MAX) return new Uint8Array(bytesOf(words, start, end));
     const slabs = this.#slabs;
     const at = slabs.cut(length);
     if (length > WORDS_BYTES_MAX) slabs.bytes.set(bytesOf(words, start, end), at);
