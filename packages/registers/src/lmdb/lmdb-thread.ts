@@ -145,9 +145,10 @@ export function lmdbThread(path: string, { clock, timeoutMs, startWorker }: Lmdb
 
 /** Waits until the event loop is idle for most of the time. A fixed delay would end amid the first reads of a slow machine. */
 async function lull(clock: Clock, signal: AbortSignal): Promise<void> {
-  for (let waited = 0; waited < START_MS_MAX; waited += LULL_MS) {
+  const latest = clock.monotonic() + START_MS_MAX;
+  while (clock.monotonic() < latest) {
     const idleBefore = performance.nodeTiming.idleTime;
-    await clock.sleep(LULL_MS, signal);
+    await clock.sleep(LULL_MS, signal, { background: true });
     if (performance.nodeTiming.idleTime - idleBefore > LULL_MS / 2) return;
   }
 }

@@ -208,16 +208,27 @@ test('a process ends by itself, closed or not, and leaves the lock to others', a
   expect(await swap(await openStore(directory), 'a')).toEqual({ applied: true });
 });
 
-test('a program from the command line has a thread too', async () => {
-  const directory = await temporaryDirectory();
+/** Has a program from the command line open `store`, print an expression, and end without closing. */
+function printedBy(directory: string, expression: string): ReturnType<typeof outputOf> {
   const program = `
     const { lmdbRegisterStore } = await import(${JSON.stringify(new URL('../../dist/linked/index.js', import.meta.url).href)});
     const store = await lmdbRegisterStore(${JSON.stringify(directory)}, { create: true });
-    process.stdout.write(JSON.stringify(await store.read(['a'])));`;
-  const child = spawn(process.execPath, ['--input-type=module', '-e', program], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  expect(await outputOf(child)).toEqual({ output: '[null]', exit: 0 });
+    process.stdout.write(JSON.stringify(${expression}));`;
+  return outputOf(
+    spawn(process.execPath, ['--input-type=module', '-e', program], { stdio: ['ignore', 'pipe', 'inherit'] }),
+  );
+}
+
+test('a program from the command line has a thread too', async () => {
+  const directory = await temporaryDirectory();
+  expect(await printedBy(directory, `await store.read(['a'])`)).toEqual({ output: '[null]', exit: 0 });
+});
+
+test('a program is not kept alive to start a thread that it does not need', async () => {
+  const directory = await temporaryDirectory();
+  await (await lmdbRegisterStore(directory, { create: true })).close();
+  const hasTimer = `process.getActiveResourcesInfo().includes('Timeout')`;
+  expect(await printedBy(directory, hasTimer)).toEqual({ output: 'false', exit: 0 });
 });
 
 test('a process ends although its thread is held up for good', async () => {
