@@ -13,7 +13,7 @@ const POOLED_BYTES_MAX = 1024;
 export class CopyPool {
   readonly #slabs = new Slabs(SLAB_BYTES);
 
-  /** Returns a copy of `bytes[start, end)`. */
+  /** Returns a copy of `bytes[start, end)`, which lie within them. */
   ofBytes(bytes: Uint8Array, start: number, end: number): Uint8Array {
     const length = end - start;
     if (length > POOLED_BYTES_MAX) return new Uint8Array(bytes.subarray(start, end));

@@ -25,7 +25,8 @@ const ABOUT = [
   'With a tenth cached, stores that take a figure have a tenth of the bytes of all rows, and any row is asked for. The system has all ' +
     'files in memory: LMDB and LevelDB map them, and Clortho reads a block on another thread. LMDB, rocksdb-native and SlateDB are given no figure.',
   'Scans of 50 give every row to the caller as a key and a value. Clortho does that in two lines, row by row and in chunks; the ' +
-    'others have their fastest call in both, which is a batch or a synchronous iterator.',
+    'others have their fastest call in both, which is a batch or a synchronous iterator. Clortho and LMDB, which the bars compare, ' +
+    'have more rounds of them than the others: so the rests between them are shorter, and their extremes lie further apart.',
   'What is durable: LevelDB and RocksDB with `sync`, SQLite with `synchronous = FULL`, LMDB once `flushed` resolves, ' +
     'rocksdb-native by a flush of its memory table, because it has no synchronous write. SlateDB never synchronises files ' +
     'in a folder: its durable writes are not. Clortho is durable in every line, also where the others are not.',
