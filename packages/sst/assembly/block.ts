@@ -1,10 +1,11 @@
 /**
- * The block in progress: rows are gathered in columns and encoded when it is full; `src/block/block-builder.ts` has the layout.
+ * Blocks in progress: rows are gathered in columns and encoded when they fill a block; `src/block/block-builder.ts` has the layout.
  *
  *     [ room for the columns | values, one behind the other ]      the columns are written right before the values
  *
  * Invariants:
  * - The bytes are those that the writer in TypeScript makes of the same rows.
+ * - A value that is larger than a block lies in room that all builders share: it is encoded before any other row is appended.
  */
 import { writeColumn } from './column';
 import { hashKeys } from './hashes';
@@ -20,28 +21,34 @@ const ROW_COLUMN_BYTES: usize = 48;
 /** What they take besides: a head each, and two varints. */
 const HEAD_BYTES: usize = 80;
 
-/** The rows gathered, and the bytes of their keys and values. */
-export let rows: usize = 0;
-let keyBytes: usize = 0;
-let valueBytes: usize = 0;
-let deletes: usize = 0;
-let merges: usize = 0;
-let hashes: usize = 0;
-/** The numbers are arrays of 64 bits, the offsets of keys and the halves of hashes have 32. */
-let timestamps: usize = 0;
-let ends: usize = 0;
-let kinds: usize = 0;
-let valueLengths: usize = 0;
-let offsets: usize = 0;
+/** One block in progress. */
+@unmanaged
+export class Builder {
+  /** The rows gathered, and the bytes of their keys and values. */
+  rows: usize;
+  keyBytes: usize;
+  valueBytes: usize;
+  deletes: usize;
+  merges: usize;
+  hashes: usize;
+  /** The numbers are arrays of 64 bits, the offsets of keys and the halves of hashes have 32. */
+  timestamps: usize;
+  ends: usize;
+  kinds: usize;
+  valueLengths: usize;
+  offsets: usize;
+  /** Until the block is encoded: where the key of each hash is, and its length. */
+  halves: usize;
+  keys: usize;
+  values: usize;
+}
+
+let rowsMax: usize = 0;
 let numbers: usize = 0;
-/** Until the block is encoded: where the key of each hash is, and its length. */
-let halves: usize = 0;
 let columns: usize = 0;
 let columnRoom: usize = 0;
-let keys: usize = 0;
-/** Where the values begin, and how much room there is for them. */
-let values: usize = 0;
-let valueRoom: usize = 0;
+let large: usize = 0;
+let largeRoom: usize = 0;
 let packed: usize = 0;
 let packedRoom: usize = 0;
 let blockBytesMax: usize = 0;
@@ -51,65 +58,77 @@ let isPacked: bool = false;
 export let facts: usize = 0;
 const FACTS: usize = 19;
 
-/** Begins without rows; a block is full at `blockBytes`, and compressed with LZ4 if `packs`. */
+/** Begins without builders; a block is full at `blockBytes`, and compressed with LZ4 if `packs`. */
 export function beginBlocks(blockBytes: usize, packs: bool): void {
-  const rowsMax = blockBytes / ROW_OVERHEAD_BYTES + 2;
+  rowsMax = blockBytes / ROW_OVERHEAD_BYTES + 2;
   blockBytesMax = blockBytes;
   isPacked = packs;
-  timestamps = reserve(8 * rowsMax);
-  ends = reserve(8 * rowsMax);
-  kinds = reserve(8 * rowsMax);
-  valueLengths = reserve(8 * rowsMax);
-  offsets = reserve(4 * (rowsMax + 1));
   numbers = reserve(16 * rowsMax + 16);
-  halves = reserve(8 * rowsMax);
-  keys = reserve(blockBytes + KEY_BYTES_MAX);
   columnRoom = HEAD_BYTES + ROW_COLUMN_BYTES * rowsMax + blockBytes + KEY_BYTES_MAX;
   columns = reserve(columnRoom);
-  makeRoom(blockBytes);
+  largeRoom = 0;
   packedRoom = 0;
   facts = reserve(8 * FACTS);
-  clear();
+}
+
+/** Returns a builder without rows. */
+export function newBuilder(): Builder {
+  const builder = changetype<Builder>(reserve(offsetof<Builder>()));
+  builder.timestamps = reserve(8 * rowsMax);
+  builder.ends = reserve(8 * rowsMax);
+  builder.kinds = reserve(8 * rowsMax);
+  builder.valueLengths = reserve(8 * rowsMax);
+  builder.offsets = reserve(4 * (rowsMax + 1));
+  builder.halves = reserve(8 * rowsMax);
+  builder.keys = reserve(blockBytesMax + KEY_BYTES_MAX);
+  builder.values = reserve(columnRoom + blockBytesMax) + columnRoom;
+  clear(builder);
+  return builder;
 }
 
 /** Tells whether a row of so many bytes has to wait for the next block. */
-export function isFullFor(bytes: usize): bool {
-  return rows > 0 && keyBytes + valueBytes + bytes + (rows + 1) * ROW_OVERHEAD_BYTES > blockBytesMax;
+export function isFullFor(builder: Builder, bytes: usize): bool {
+  const weight = builder.keyBytes + builder.valueBytes + bytes + (builder.rows + 1) * ROW_OVERHEAD_BYTES;
+  return weight > blockBytesMax && builder.rows > 0;
 }
 
-/** Appends the row that a lane stands on, which fits. */
-export function appendRow(lane: Lane, isNewKey: bool): void {
+/** Tells whether a value is larger than a block. Its row is alone in one. */
+export function isLarge(valueBytes: usize): bool {
+  return valueBytes > blockBytesMax;
+}
+
+/** Appends the row that a lane stands on, which fits, as of `[timestamp, end)`. */
+export function appendRow(builder: Builder, lane: Lane, timestamp: i64, end: i64, isNewKey: bool): void {
+  const row = builder.rows;
   const keyLength = lane.keyLength;
   const valueLength = lane.valueLength;
-  // Only a row that is alone in its block is larger than a block.
-  if (valueBytes + valueLength > valueRoom) makeRoom(valueLength);
-  const key = keys + keyBytes;
+  const key = builder.keys + builder.keyBytes;
   copyOver(lane.key, key, key + keyLength);
-  const value = values + valueBytes;
+  const value = isLarge(valueLength) ? roomForLarge(valueLength) : builder.values + builder.valueBytes;
   copyOver(lane.value, value, value + valueLength);
-  keyBytes += keyLength;
-  valueBytes += valueLength;
-  store<i64>(timestamps + 8 * rows, lane.timestamp);
-  store<i64>(ends + 8 * rows, lane.end);
-  store<i64>(kinds + 8 * rows, lane.kind);
-  store<i64>(valueLengths + 8 * rows, valueLength);
+  builder.keyBytes += keyLength;
+  builder.valueBytes += valueLength;
+  store<i64>(builder.timestamps + 8 * row, timestamp);
+  store<i64>(builder.ends + 8 * row, end);
+  store<i64>(builder.kinds + 8 * row, lane.kind);
+  store<i64>(builder.valueLengths + 8 * row, valueLength);
   if (isNewKey) {
-    store<u64>(halves + 8 * hashes, ((<u64>keyLength) << 32) | key);
-    hashes += 1;
+    store<u64>(builder.halves + 8 * builder.hashes, ((<u64>keyLength) << 32) | key);
+    builder.hashes += 1;
   }
-  if (lane.kind == DELETE) deletes += 1;
-  else if (lane.kind == MERGE) merges += 1;
-  rows += 1;
-  store<u32>(offsets + 4 * rows, <u32>keyBytes);
+  if (lane.kind == DELETE) builder.deletes += 1;
+  else if (lane.kind == MERGE) builder.merges += 1;
+  builder.rows = row + 1;
+  store<u32>(builder.offsets + 4 * (row + 1), <u32>builder.keyBytes);
 }
 
 /** Encodes the rows, at least one, tells of them in {@link facts}, and begins the next block. */
-export function encodeBlock(): void {
-  hashKeys(halves, hashes);
-  const length = encodeColumns() - columns;
-  const block = values - length;
+export function encodeBlock(builder: Builder): void {
+  hashKeys(builder.halves, builder.hashes);
+  const length = encodeColumns(builder) - columns;
+  const block = (isLarge(builder.valueBytes) ? large : builder.values) - length;
   memory.copy(block, columns, length);
-  const rawBytes = length + valueBytes;
+  const rawBytes = length + builder.valueBytes;
   let payload = block;
   let payloadBytes = rawBytes;
   let isSmaller = false;
@@ -130,52 +149,60 @@ export function encodeBlock(): void {
   tell(1, payloadBytes);
   tell(2, isSmaller ? 1 : 0);
   tell(3, rawBytes);
-  tell(4, rows);
-  tell(5, deletes);
-  tell(6, keyBytes + valueBytes);
-  tell(7, keys);
-  tell(8, load<u32>(offsets + 4));
-  tell(9, load<u32>(offsets + 4 * (rows - 1)));
-  tell(10, keyBytes);
-  store<f64>(facts + 8 * 11, <f64>load<i64>(timestamps));
-  tellBounds(12, timestamps);
-  tellBounds(14, ends);
-  tell(16, halves);
-  tell(17, hashes);
-  tell(18, merges);
-  clear();
+  tellRows(builder);
+  clear(builder);
 }
 
-/** Makes room for so many bytes of values; those that were there are given up. */
-function makeRoom(bytes: usize): void {
-  valueRoom = roomOf(bytes);
-  values = reserve(columnRoom + valueRoom) + columnRoom;
+function roomForLarge(bytes: usize): usize {
+  if (bytes > largeRoom) {
+    largeRoom = roomOf(bytes);
+    large = reserve(columnRoom + largeRoom) + columnRoom;
+  }
+  return large;
 }
 
-function clear(): void {
-  rows = 0;
-  keyBytes = 0;
-  valueBytes = 0;
-  deletes = 0;
-  merges = 0;
-  hashes = 0;
-  store<u32>(offsets, 0);
+function clear(builder: Builder): void {
+  builder.rows = 0;
+  builder.keyBytes = 0;
+  builder.valueBytes = 0;
+  builder.deletes = 0;
+  builder.merges = 0;
+  builder.hashes = 0;
+  store<u32>(builder.offsets, 0);
 }
 
-function encodeColumns(): usize {
+function encodeColumns(builder: Builder): usize {
+  const rows = builder.rows;
   let at = writeVarint(columns, rows);
-  at = writeColumn(at, timestamps, rows);
-  at = writeColumn(at, ends, rows);
-  at = writeColumn(at, kinds, rows);
-  at = writeColumn(at, valueLengths, rows);
-  return writeKeys(at, keys, offsets, rows, numbers);
+  at = writeColumn(at, builder.timestamps, rows);
+  at = writeColumn(at, builder.ends, rows);
+  at = writeColumn(at, builder.kinds, rows);
+  at = writeColumn(at, builder.valueLengths, rows);
+  return writeKeys(at, builder.keys, builder.offsets, rows, numbers);
+}
+
+function tellRows(builder: Builder): void {
+  const rows = builder.rows;
+  tell(4, rows);
+  tell(5, builder.deletes);
+  tell(6, builder.keyBytes + builder.valueBytes);
+  tell(7, builder.keys);
+  tell(8, load<u32>(builder.offsets + 4));
+  tell(9, load<u32>(builder.offsets + 4 * (rows - 1)));
+  tell(10, builder.keyBytes);
+  store<f64>(facts + 8 * 11, <f64>load<i64>(builder.timestamps));
+  tellBounds(12, builder.timestamps, rows);
+  tellBounds(14, builder.ends, rows);
+  tell(16, builder.halves);
+  tell(17, builder.hashes);
+  tell(18, builder.merges);
 }
 
 function tell(fact: usize, value: usize): void {
   store<f64>(facts + 8 * fact, <f64>value);
 }
 
-function tellBounds(fact: usize, column: usize): void {
+function tellBounds(fact: usize, column: usize, rows: usize): void {
   let least = load<i64>(column);
   let most = least;
   for (let row: usize = 1; row < rows; row += 1) {

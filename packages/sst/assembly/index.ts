@@ -6,8 +6,6 @@ export { addToFilter } from './hashes';
 export { compress, decompress } from './lz4';
 export {
   begin,
-  beginFile,
-  endFile,
   enter,
   finishLane,
   keyAt,
@@ -16,8 +14,11 @@ export {
   roomForBytes,
   rowsLeft,
   run,
+  stoppedStream,
   timestampAt,
   winner,
 } from './merge';
+export { beginRetention } from './retention';
 export { beginSlices, encodeSlices } from './slices';
 export { sortWindows } from './sort';
+export { beginFile, beginStreams, endFile, roomForFence } from './streams';

@@ -1,27 +1,44 @@
 /**
  * Merging blocks of rows: the loop of `src/merge/block-merge.ts`, which says what it is for.
  *
- *     lanes ──▶ tree of losers ──▶ the least row ──▶ is it needed? ──▶ block in progress ──full──▶ BLOCK
+ *     lanes ──▶ tree of losers ──▶ the least row ──▶ is it needed? ──▶ the block of its stream ──full──▶ BLOCK
  *
  * Rows are puts and deletes. Of the versions of a key, newest first, each is judged when it comes by the one before it: it was
- * visible from its own timestamp to that of the other.
+ * visible from its own timestamp to that of the other. Rows of History say themselves when they ended.
  *
  * Invariants:
- * - What `run` returns for is not passed yet: it is looked at again by the next call, unless it is a row that was told.
+ * - What `run` returns for is not passed yet: it is looked at again by the next call, unless it is a row that fills a block alone.
  */
-import { appendRow, beginBlocks, encodeBlock, facts, isFullFor, rows } from './block';
+import { appendRow, beginBlocks, encodeBlock, isFullFor, isLarge } from './block';
 import { compareKeys, windowOf } from './keys';
-import { clipRows, DELETE, KEY_BYTES_MAX, Lane, MERGE, newLane, nextRow, openBlock, roomFor } from './lane';
+import {
+  clipRows,
+  DELETE,
+  KEY_BYTES_MAX,
+  Lane,
+  MERGE,
+  NUMBER_MAX,
+  newLane,
+  nextRow,
+  openBlock,
+  roomFor,
+} from './lane';
 import { decompress } from './lz4';
 import { commonLength, copyOver, releaseAll, reserve, roomOf } from './memory';
+import { integerOf, isListed, isReadable, staysNewest } from './retention';
+import { endsBefore, Stream, streamAt, streamOfEnd, unfinishedStream } from './streams';
 
 /** What `run` returns: see `src/merge/block-merge.ts`. */
 const END: i32 = 0;
 const NEEDS: i32 = 1;
 const BLOCK: i32 = 2;
 const KEY: i32 = 3;
-const SUPERSEDED: i32 = 4;
-const DAMAGED: i32 = 5;
+const DAMAGED: i32 = 4;
+
+/** What is merged into. */
+const DELTA: i32 = 0;
+const BASE: i32 = 1;
+const HISTORY: i32 = 2;
 
 const FAILED: usize = 0xffffffff;
 
@@ -36,46 +53,35 @@ let lastKey: usize = 0;
 let lastKeyLength: usize = 0;
 let lastWindow: u64 = 0;
 let lastTimestamp: i64 = 0;
-let hasLast: bool = false;
-let intoBase: bool = false;
-let horizon: i64 = 0;
-let pins: usize = 0;
-let pinCount: usize = 0;
-let endsAtKey: bool = false;
+/** How many keys have come, and how many puts of the last one. */
+let keys: u64 = 0;
+let puts: i64 = 0;
+let into: i32 = DELTA;
+let timestampMin: i64 = 0;
 /** The row that the winner stands on is done with. */
 let isPassed: bool = false;
 let staging: usize = 0;
 let stagingRoom: usize = 0;
 
-/**
- * Begins a merge of `count` lanes. Versions of a key that ended are needed if they were visible after `readableFrom`, or at a time that
- * is written to where this returns. Into base, deletes go, and ended versions are told one by one.
- */
-export function begin(
-  count: i32,
-  blockBytes: usize,
-  packs: bool,
-  base: bool,
-  readableFrom: f64,
-  times: i32,
-): usize {
+/** The stream that `run` returned for. */
+export let stoppedStream: i32 = 0;
+
+/** Begins a merge of `count` lanes; its retention and its streams are begun next. */
+export function begin(count: i32, blockBytes: usize, packs: bool, target: i32, raisedTo: f64): void {
   releaseAll();
   laneCount = count;
   lanes = reserve(4 * count);
   tree = reserve(4 * count);
   for (let lane = 0; lane < count; lane += 1) store<u32>(lanes + 4 * lane, <u32>changetype<usize>(newLane()));
   lastKey = reserve(KEY_BYTES_MAX);
-  hasLast = false;
+  keys = 0;
+  stoppedStream = 0;
   isBuilt = false;
   isPassed = false;
-  endsAtKey = false;
   stagingRoom = 0;
-  intoBase = base;
-  horizon = readableFrom < -9007199254740991 ? i64.MIN_VALUE : <i64>readableFrom;
+  into = target;
+  timestampMin = target == BASE ? integerOf(raisedTo) : i64.MIN_VALUE;
   beginBlocks(blockBytes, packs);
-  pinCount = times;
-  pins = reserve(8 * times);
-  return pins;
 }
 
 /** Returns where the stored bytes of a lane's next block go, which will have `rawBytes`. */
@@ -143,29 +149,9 @@ export function finishLane(lane: i32): void {
   isBuilt = false;
 }
 
-/** Ends the file in progress with the key in progress: `KEY` is returned before the next one. */
-export function endFile(): void {
-  endsAtKey = true;
-}
-
-/** Goes on after `KEY`. */
-export function beginFile(): void {
-  endsAtKey = false;
-}
-
 /** Returns the lane that `run` returned for. */
 export function winner(): i32 {
   return load<i32>(tree);
-}
-
-/** Tells of the row that `SUPERSEDED` was returned for in {@link facts}, its end being the timestamp of its successor. */
-function tellRow(lane: Lane, end: i64): void {
-  store<f64>(facts, <f64>lane.key);
-  store<f64>(facts + 8, <f64>lane.keyLength);
-  store<f64>(facts + 16, <f64>lane.timestamp);
-  store<f64>(facts + 24, <f64>end);
-  store<f64>(facts + 32, <f64>lane.value);
-  store<f64>(facts + 40, <f64>lane.valueLength);
 }
 
 /** Merges until something has to be done outside. */
@@ -181,11 +167,10 @@ export function run(): i32 {
       continue;
     }
     if (lane.isEnded) {
-      if (rows == 0) return END;
-      encodeBlock();
-      return BLOCK;
+      const unfinished = unfinishedStream();
+      return unfinished < 0 ? END : stopFor(streamAt(unfinished));
     }
-    let isNewKey = !hasLast || lane.window > lastWindow;
+    let isNewKey = keys == 0 || lane.window > lastWindow;
     if (!isNewKey) {
       const order =
         lane.window < lastWindow ? -1 : compareKeys(lane.key, lane.keyLength, lastKey, lastKeyLength, stem);
@@ -193,47 +178,57 @@ export function run(): i32 {
       isNewKey = order != 0;
     }
     if (lane.kind == MERGE) return DAMAGED;
-    if (isNewKey && endsAtKey) {
-      if (rows == 0) return KEY;
-      encodeBlock();
-      return BLOCK;
+    const end = into == HISTORY ? lane.end : isNewKey ? NUMBER_MAX : lastTimestamp;
+    if (!isNeeded(lane, isNewKey, end)) {
+      pass(lane, isNewKey);
+      continue;
     }
-    const isNeeded = isNewKey || isReadable(lane.timestamp, lastTimestamp);
-    if ((isNeeded && !intoBase) || (isNewKey && lane.kind != DELETE)) {
-      if (isFullFor(lane.keyLength + lane.valueLength)) {
-        encodeBlock();
-        return BLOCK;
-      }
-      appendRow(lane, isNewKey);
-    } else if (isNeeded && lane.kind != DELETE) {
-      tellRow(lane, lastTimestamp);
-      lastTimestamp = lane.timestamp;
-      isPassed = true;
-      return SUPERSEDED;
-    }
-    if (isNewKey) {
-      copyOver(lane.key, lastKey, lastKey + lane.keyLength);
-      lastKeyLength = lane.keyLength;
-      lastWindow = lane.window;
-      hasLast = true;
-    }
-    lastTimestamp = lane.timestamp;
-    isPassed = true;
+    const hasEnded = into == HISTORY || (into == BASE && !isNewKey);
+    const stream = hasEnded ? streamOfEnd(end) : streamAt(0);
+    const isFirst = isNewKey || stream.key != keys;
+    if ((isFirst && endsBefore(stream, lane)) || isFullFor(stream.builder, lane.keyLength + lane.valueLength))
+      return stopFor(stream);
+    const timestamp = hasEnded ? lane.timestamp : max(lane.timestamp, timestampMin);
+    appendRow(stream.builder, lane, timestamp, hasEnded ? end : lane.end, isFirst);
+    pass(lane, isNewKey);
+    stream.key = keys;
+    if (isLarge(lane.valueLength)) return stopFor(stream);
   }
 }
 
-/** Tells whether a read can fall into `[start, end)`. */
-function isReadable(start: i64, end: i64): bool {
-  if (end > horizon) return true;
-  for (let pin: usize = 0; pin < pinCount; pin += 1) {
-    const time = <i64>load<f64>(pins + 8 * pin);
-    if (time >= start && time < end) return true;
+/** Tells whether the row of a lane stays, which is visible until `end`. */
+function isNeeded(lane: Lane, isNewKey: bool, end: i64): bool {
+  if (isNewKey && into == DELTA) return true;
+  if (lane.kind == DELETE) return into != BASE && isReadable(lane.timestamp, end);
+  if (isNewKey && into == BASE && staysNewest(lane.timestamp)) return true;
+  return isListed(isNewKey ? 0 : puts) || isReadable(lane.timestamp, end);
+}
+
+/** Is done with the row of a lane. */
+function pass(lane: Lane, isNewKey: bool): void {
+  if (isNewKey) {
+    copyOver(lane.key, lastKey, lastKey + lane.keyLength);
+    lastKeyLength = lane.keyLength;
+    lastWindow = lane.window;
+    keys += 1;
+    puts = 0;
   }
-  return false;
+  puts += <i64>(lane.kind != DELETE);
+  lastTimestamp = lane.timestamp;
+  isPassed = true;
+}
+
+/** Ends the block of a stream or, once that is done, its file. */
+function stopFor(stream: Stream): i32 {
+  stoppedStream = stream.number;
+  if (stream.builder.rows == 0) return KEY;
+  encodeBlock(stream.builder);
+  return BLOCK;
 }
 
 /** Finds what all keys in sight have in common, and plays all games anew. */
 function build(): void {
+  const hasLast = keys > 0;
   stem = hasLast ? lastKeyLength : KEY_BYTES_MAX;
   let model = hasLast ? lastKey : 0;
   for (let index = 0; index < laneCount; index += 1) {

@@ -7,7 +7,7 @@
  * Invariants:
  * - Nothing is trusted: a row that names no slice, lies outside of the bytes, or does not sort after the one before is refused.
  */
-import { appendRow, beginBlocks, encodeBlock, isFullFor } from './block';
+import { appendRow, Builder, beginBlocks, encodeBlock, isFullFor, newBuilder } from './block';
 import { compareKeys } from './keys';
 import { KEY_BYTES_MAX, Lane, MERGE, NUMBER_MAX } from './lane';
 import { releaseAll, reserve } from './memory';
@@ -17,6 +17,7 @@ let keyStarts: usize = 0;
 let length: usize = 0;
 /** Shows the row that was appended last. */
 let shown: usize = 0;
+let gathered: usize = 0;
 
 /**
  * Begins with so many slices of so many bytes. Returns where they go, one behind the other: key starts, key ends, value ends and the
@@ -25,6 +26,7 @@ let shown: usize = 0;
 export function beginSlices(slices: usize, bytes: usize, blockBytes: usize, packs: bool): usize {
   releaseAll();
   beginBlocks(blockBytes, packs);
+  gathered = changetype<usize>(newBuilder());
   shown = reserve(offsetof<Lane>());
   count = slices;
   length = bytes;
@@ -40,8 +42,7 @@ export function encodeSlices(from: i32, to: i32): i32 {
   const kinds = order + 4 * count;
   const bytes = kinds + count;
   const lane = changetype<Lane>(shown);
-  lane.timestamp = 0;
-  lane.end = NUMBER_MAX;
+  const builder = changetype<Builder>(gathered);
   let row = from;
   for (; row < to; row += 1) {
     const slice = <usize>load<u32>(order + 4 * row);
@@ -52,7 +53,7 @@ export function encodeSlices(from: i32, to: i32): i32 {
     const kind = <i64>load<u8>(kinds + row);
     if (keyStart > keyEnd || keyEnd > valueEnd || valueEnd > length) return ~row;
     if (keyEnd - keyStart > KEY_BYTES_MAX || kind > MERGE) return ~row;
-    if (isFullFor(valueEnd - keyStart)) break;
+    if (isFullFor(builder, valueEnd - keyStart)) break;
     if (row > 0 && compareKeys(bytes + keyStart, keyEnd - keyStart, lane.key, lane.keyLength, 0) <= 0)
       return ~row;
     lane.key = bytes + keyStart;
@@ -60,8 +61,8 @@ export function encodeSlices(from: i32, to: i32): i32 {
     lane.value = bytes + keyEnd;
     lane.valueLength = valueEnd - keyEnd;
     lane.kind = kind;
-    appendRow(lane, true);
+    appendRow(builder, lane, 0, NUMBER_MAX, true);
   }
-  encodeBlock();
+  encodeBlock(builder);
   return row;
 }

@@ -29,17 +29,8 @@ export type { BlockColumns, DamagedBlock, ReadableBlock } from './inspect/read-b
 export type { SstPart, SstPartName } from './inspect/read-part.ts';
 export type { BlockColumn, BlockColumnName } from './inspect/walk-block.ts';
 export { BLOCKS_MAX, KEY_BYTES_MAX, RANGE_DELETES_MAX, VALUE_BYTES_MAX } from './limits.ts';
-export {
-  BLOCK,
-  BlockMerge,
-  type BlockMergeOptions,
-  KEY,
-  LANES_MAX,
-  MERGED,
-  NEEDS,
-  SUPERSEDED,
-  type SupersededRow,
-} from './merge/block-merge.ts';
+export { BLOCK, BlockMerge, KEY, MERGED, NEEDS } from './merge/block-merge.ts';
+export { type BlockMergeOptions, LANES_MAX, WINDOWS_MAX } from './merge/merge-options.ts';
 export type { BlockCache, CachePlace } from './reader/block-cache.ts';
 export type { OnProgress } from './reader/block-reader.ts';
 export { checkChecksums } from './reader/check-checksums.ts';

@@ -85,7 +85,7 @@ export async function executeMerge(
   const turn = (): Promise<void> | undefined =>
     clock.monotonic() - sliceStart < sliceMs ? undefined : pause();
   const rows: MergeSteps =
-    PlainSteps.begin(job, chains, outputs, readAheadBytes) ??
+    PlainSteps.begin(job, rules, chains, outputs, readAheadBytes) ??
     new RowSteps(
       new MergingCursor(
         chains.map((chain) => new InputCursor(chain, readAheadBytes, memory)),

@@ -5,16 +5,7 @@
  *     into base       one stream for Current, one per window of end timestamps for History
  *     into History    one stream per window
  */
-import {
-  ChosenRows,
-  type EncodedBlock,
-  type MergingCursor,
-  NEVER,
-  PUT,
-  type RangeDelete,
-  type SstWriterOptions,
-  type SupersededRow,
-} from '@clortho/sst';
+import { ChosenRows, type MergingCursor, NEVER, type RangeDelete, type SstWriterOptions } from '@clortho/sst';
 import { windowOf } from '../strategy/history-window.ts';
 import type { MergePlan } from '../strategy/plan.ts';
 import type { VersionGroup } from '../versions/version-group.ts';
@@ -33,6 +24,8 @@ const SALT_STEP = 0x9e37_79b9; // 2^32 / golden ratio: salts of neighbours have 
 
 /** Takes the groups of a merge in key order and gives the files they come to. */
 export class MergeOutputs {
+  /** The stream for delta or Current rows. */
+  readonly main: OutputStream;
   readonly #plan: MergePlan;
   readonly #salt: number | undefined;
   readonly #rules: MergeRules;
@@ -42,8 +35,6 @@ export class MergeOutputs {
   readonly #chosen = new ChosenRows();
   readonly #settings: StreamSettings;
   readonly #streams: OutputStream[] = [];
-  /** The stream for delta or Current rows. */
-  readonly #main: OutputStream;
   readonly #historyStreams = new Map<number, OutputStream>();
   readonly #history: RowSink;
 
@@ -69,7 +60,7 @@ export class MergeOutputs {
       nextOrdinal: () => files++,
     };
     const isDelta = plan.output === 'delta';
-    this.#main = this.#open({
+    this.main = this.#open({
       tier: isDelta ? 'delta' : 'current',
       level: isDelta ? plan.level : 0,
       run: isDelta ? plan.run : 0,
@@ -79,7 +70,7 @@ export class MergeOutputs {
     });
     this.#history = {
       append: (keyBytes, keyStart, keyEnd, timestamp, end, kind, valueBytes, valueStart, valueEnd) => {
-        const stream = this.#historyStream(end);
+        const stream = this.historyStream(end);
         stream.append(keyBytes, keyStart, keyEnd, timestamp, end, kind, valueBytes, valueStart, valueEnd);
       },
     };
@@ -88,8 +79,8 @@ export class MergeOutputs {
   /** Writes what remains of the versions of a key. */
   add(group: VersionGroup): void {
     const rules = this.#rules;
-    if (this.#plan.output === 'delta') reduceDelta(group, rules, this.#main);
-    else if (this.#plan.output === 'base') reduceBase(group, rules, this.#main, this.#history);
+    if (this.#plan.output === 'delta') reduceDelta(group, rules, this.main);
+    else if (this.#plan.output === 'base') reduceBase(group, rules, this.main, this.#history);
     else reduceHistory(group, rules, this.#history);
   }
 
@@ -99,37 +90,13 @@ export class MergeOutputs {
    * move came to is `cursor.step`.
    */
   copyLone(cursor: MergingCursor<InputCursor>): Pick<ChosenRows, 'length' | 'bytes'> {
-    const main = this.#main;
+    const { main } = this;
     const chosen = this.#chosen;
     chosen.clear();
     if (!this.#copiesLone || main.endsBefore(cursor)) return chosen;
     cursor.chooseLone(chosen, this.#isBase ? AT_THE_END : undefined, main.fenceAbove(cursor));
     if (chosen.length > 0) main.appendChosen(chosen);
     return chosen;
-  }
-
-  /** Appends a block of a merge of blocks. Returns whether its file is full: it ends with the key in progress. */
-  appendBlock(block: EncodedBlock): boolean {
-    return this.#main.appendBlock(block);
-  }
-
-  /** Ends the file of such blocks before a key. */
-  finishBlocks(boundary: Uint8Array): MergeOutput | undefined {
-    return this.#main.finish(boundary);
-  }
-
-  /** Returns a file of History that is full, ended before a key of which nothing was appended. */
-  takeFullHistory(next: Uint8Array): MergeOutput | undefined {
-    const position = { keyBytes: next, keyStart: 0, keyEnd: next.length };
-    for (const stream of this.#historyStreams.values())
-      if (stream.endsBefore(position)) return stream.finish(next);
-    return undefined;
-  }
-
-  /** Appends a put that ended; `key` is the caller's to keep as it is. */
-  appendSuperseded(key: Uint8Array, row: SupersededRow): void {
-    const { bytes, timestamp, endTimestamp, valueStart, valueEnd } = row;
-    this.#history.append(key, 0, key.length, timestamp, endTimestamp, PUT, bytes, valueStart, valueEnd);
   }
 
   /** Returns a file that is full, ended before the group about to be added; `undefined` if there is none. */
@@ -146,7 +113,8 @@ export class MergeOutputs {
     }
   }
 
-  #historyStream(end: number): OutputStream {
+  /** Returns the stream for rows that ended at `end`. */
+  historyStream(end: number): OutputStream {
     const { level, output } = this.#plan;
     const { start } = windowOf(end, this.#plan);
     let stream = this.#historyStreams.get(start);

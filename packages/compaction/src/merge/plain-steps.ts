@@ -11,30 +11,25 @@ import {
   BLOCK,
   BLOCKED,
   BlockMerge,
-  ENCODED_BLOCK_BYTES_MAX,
   END,
   KEY,
-  LANES_MAX,
   MERGED,
   NEEDS,
-  NEVER,
   ROW,
   type Step,
   type StoredBlocks,
-  SUPERSEDED,
 } from '@clortho/sst';
-import type { CompactionFile } from '../strategy/compaction-file.ts';
 import type { Input } from './input-cursor.ts';
-import { type MergeJob, type MergeOutput, TARGET_FILE_BYTES } from './merge-job.ts';
+import type { MergeJob, MergeOutput } from './merge-job.ts';
 import type { MergeOutputs } from './merge-outputs.ts';
+import type { MergeRules } from './merge-rules.ts';
 import type { MergeSteps } from './merge-steps.ts';
 import { boundsWithin } from './open-inputs.ts';
+import type { OutputStream } from './output-stream.ts';
+import { plainOptionsOf } from './plain-options.ts';
 
 /** The clock is read once per so many stops, of which most are blocks. */
 const STOPS_PER_LOOK = 16;
-const BLOCK_BYTES = 32 * 1024;
-/** Whether a file is full shows when a block ends: blocks of small files are smaller, so that they end in time. */
-const BLOCKS_PER_FILE_MIN = 8;
 
 /** See the module. */
 export class PlainSteps implements MergeSteps {
@@ -43,59 +38,51 @@ export class PlainSteps implements MergeSteps {
   readonly #merge: BlockMerge;
   readonly #lanes: readonly Lane[];
   readonly #outputs: MergeOutputs;
+  readonly #windows: readonly number[];
   /** The lanes that wait to be loaded. */
   #waiting: number[];
-  /** The key of the last row that went to History. */
-  #superseded: Uint8Array | undefined;
-  /** That row is still to be appended. */
-  #isHeld = false;
 
-  private constructor(merge: BlockMerge, lanes: readonly Lane[], outputs: MergeOutputs) {
+  private constructor(
+    merge: BlockMerge,
+    lanes: readonly Lane[],
+    outputs: MergeOutputs,
+    windows: readonly number[],
+  ) {
     this.#merge = merge;
     this.#lanes = lanes;
     this.#outputs = outputs;
+    this.#windows = windows;
     this.#waiting = lanes.map((_, lane) => lane);
   }
 
   /** Begins a merge of disjoint files in chains; `undefined` if the job asks for more than this can do. */
   static begin(
     job: MergeJob,
+    rules: MergeRules,
     chains: readonly (readonly Input[])[],
     outputs: MergeOutputs,
     readAheadBytes: number,
   ): PlainSteps | undefined {
-    const { plan, writer = {} } = job;
-    const { codec = 'lz4' } = writer;
-    const blockBytes = Math.min(
-      writer.blockBytes ?? BLOCK_BYTES,
-      Math.max(1, Math.floor((job.targetFileBytes ?? TARGET_FILE_BYTES) / BLOCKS_PER_FILE_MIN)),
-    );
-    const isWritable =
-      (codec === 'lz4' || codec === 'none') && blockBytes <= ENCODED_BLOCK_BYTES_MAX && blockBytes >= 1;
-    if (!isPlain(job) || !isWritable || chains.length === 0 || chains.length > LANES_MAX) return undefined;
-    const { horizon, pins } = plan.readable;
-    const intoBase = plan.output === 'base';
-    const merge = BlockMerge.begin({ lanes: chains.length, blockBytes, codec, intoBase, horizon, pins });
+    const options = plainOptionsOf(job, rules, chains.length);
+    const merge = options && BlockMerge.begin(options);
+    if (options === undefined || merge === undefined) return undefined;
+    const fence = job.plan.fences?.[0];
+    if (fence !== undefined) merge.endFileAt(fence);
     const lanes = chains.map((chain) => new Lane(chain, readAheadBytes));
-    return merge && new PlainSteps(merge, lanes, outputs);
+    return new PlainSteps(merge, lanes, outputs, options.windows);
   }
 
   advance(): 'rows' | 'blocked' | MergeOutput {
     const merge = this.#merge;
-    const outputs = this.#outputs;
     if (this.#waiting.length > 0) return 'blocked';
     for (let stops = 0; stops < STOPS_PER_LOOK; stops += 1) {
-      const stop = this.#isHeld ? SUPERSEDED : merge.run();
+      const stop = merge.run();
       if (stop === BLOCK) {
-        if (outputs.appendBlock(merge.block)) merge.endFile();
+        if (this.#stream().appendBlock(merge.block)) merge.endFile();
       } else if (stop === NEEDS) {
         if (!this.#feed(merge.lane)) return 'blocked';
-      } else if (stop === SUPERSEDED) {
-        const full = this.#supersede();
-        if (full !== undefined) return full;
       } else if (stop === KEY) {
-        const output = outputs.finishBlocks(copyBytes(merge.nextKey));
-        merge.beginFile();
+        const output = this.#nextFile();
         if (output !== undefined) return output;
       } else {
         invariant(stop === MERGED, 'a merge of blocks stops for what is known', stop);
@@ -136,19 +123,23 @@ export class PlainSteps implements MergeSteps {
     }
   }
 
-  /** Appends a row to History. Returns a file that has to end before it, after which it is to be appended. */
-  #supersede(): MergeOutput | undefined {
-    const row = this.#merge.superseded;
-    const key = row.bytes.subarray(row.keyStart, row.keyEnd);
-    if (this.#superseded === undefined || Buffer.compare(this.#superseded, key) !== 0) {
-      const next = copyBytes(key);
-      const full = this.#outputs.takeFullHistory(next);
-      this.#isHeld = full !== undefined;
-      if (full !== undefined) return full;
-      this.#superseded = next;
-    }
-    this.#outputs.appendSuperseded(this.#superseded, row);
-    return undefined;
+  /** Ends a file before the next key, and returns it unless it is empty. */
+  #nextFile(): MergeOutput | undefined {
+    const stream = this.#stream();
+    const next = copyBytes(this.#merge.nextKey);
+    const output = stream.finish(next);
+    this.#merge.beginFile();
+    const fence = stream.fenceAbove({ keyBytes: next, keyStart: 0, keyEnd: next.length });
+    if (fence !== undefined) this.#merge.endFileAt(fence);
+    return output;
+  }
+
+  /** Returns the stream that the merge has stopped for. */
+  #stream(): OutputStream {
+    const { stream } = this.#merge;
+    return stream === 0
+      ? this.#outputs.main
+      : this.#outputs.historyStream(this.#windows[stream - 1] as number);
   }
 
   #lane(number: number): Lane {
@@ -194,25 +185,4 @@ class Lane {
     }
     await this.blocks?.load(signal);
   }
-}
-
-/** Tells whether a job is about puts and deletes alone, and leaves rows as they are or drops them. */
-function isPlain({ plan, filter, ttlMicros, collectors = [], writer }: MergeJob): boolean {
-  const { inputs, output, readable, forgetUpTo, fences = [] } = plan;
-  return (
-    output !== 'history' &&
-    inputs.every(isPlainFile) &&
-    (readable.versions ?? 0) === 0 &&
-    forgetUpTo === undefined &&
-    fences.length === 0 &&
-    filter === undefined &&
-    ttlMicros === undefined &&
-    collectors.length === 0 &&
-    writer?.filter === undefined
-  );
-}
-
-/** Tells whether a file has puts and deletes alone, none of which has ended. */
-function isPlainFile({ tier, merges, rangeDeletes, minEndTimestamp }: CompactionFile): boolean {
-  return merges + rangeDeletes === 0 && tier !== 'history' && minEndTimestamp === NEVER;
 }

@@ -42,6 +42,19 @@ export function windowOf(endTimestamp: number, windows: HistoryWindows): History
   return endTimestamp <= archivedUpTo ? ARCHIVE : historyWindow(endTimestamp, upper, windowMicros);
 }
 
+/** Yields the least end of each window within `[first, last]`; `first` in any case. */
+export function* windowsBetween(first: number, last: number, windows: HistoryWindows): Generator<number> {
+  let end = first;
+  do {
+    yield end;
+    const window = windowOf(end, windows);
+    end =
+      window === ARCHIVE
+        ? Math.floor(windows.archivedUpTo ?? end) + 1
+        : Math.ceil(window.start + window.width);
+  } while (end <= last);
+}
+
 /** Returns the window of `endTimestamp` when the last commit is at `upper`; `narrowest` is the least width. */
 export function historyWindow(endTimestamp: number, upper: number, narrowest: number): HistoryWindow {
   let width = narrowest;

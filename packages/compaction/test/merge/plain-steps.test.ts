@@ -1,25 +1,30 @@
 import { compareBytes, concatBytes, freeMemory, keySuccessor } from '@clortho/base';
-import { DELETE, encodeSst, NEVER, PUT, type Row, Sst } from '@clortho/sst';
+import { BlockMerge, DELETE, encodeSst, NEVER, PUT, type Row, Sst } from '@clortho/sst';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import {
   type CompactionFile,
   executeMerge,
   type MergeIo,
+  type MergeJob,
   type MergeOutput,
   type MergePlan,
 } from '../../src/index.ts';
+import { windowOf } from '../../src/strategy/history-window.ts';
 import { rowsOf } from '../file-store.ts';
 
-/** Above every key: no output comes to it, but a plan with a fence is merged row by row. */
-const FENCE = new Uint8Array(9).fill(255);
+/** The default; but a job that names a filter is merged row by row. */
+const FILTER = { family: 'split-block-bloom' } as const;
 
 interface Case {
   readonly runs: readonly (readonly Row[])[];
   readonly blockBytes: number;
   readonly codec: 'none' | 'lz4';
   readonly inputCodec: 'none' | 'lz4' | 'deflate';
-  readonly output: 'delta' | 'base';
+  readonly output: MergePlan['output'];
+  readonly plan: Pick<MergePlan, 'fences' | 'forgetUpTo' | 'archivedUpTo' | 'upper' | 'windowMicros'>;
+  readonly job: Pick<MergeJob, 'ttlMicros' | 'takesOperands'>;
+  readonly versions: number;
   readonly horizon: number;
   readonly pins: readonly number[];
   readonly bounds: readonly [Uint8Array, Uint8Array];
@@ -41,6 +46,10 @@ const values = fc.oneof(
     arbitrary: fc.integer({ min: 0, max: 90_000 }).map((length) => new Uint8Array(length).fill(7)),
   },
 );
+/** Where versions begin and end, or right beside. */
+const times = fc.tuple(fc.integer({ min: 1, max: 7 }), fc.nat(10)).map(([run, time]) => 1000 * run + time);
+const sometimes = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
+  fc.option(arbitrary, { nil: undefined, freq: 2 });
 /** A run later than another has later timestamps: a thousand for each. */
 const run = (number: number): fc.Arbitrary<Row[]> =>
   fc
@@ -62,9 +71,21 @@ const cases: fc.Arbitrary<Case> = fc.record({
   blockBytes: fc.constantFrom(1, 100, 700, 32 * 1024),
   codec: fc.constantFrom('none', 'lz4'),
   inputCodec: fc.constantFrom('none', 'lz4', 'lz4', 'deflate'),
-  output: fc.constantFrom('delta', 'base'),
-  horizon: fc.constantFrom(Number.NEGATIVE_INFINITY, 1500, 3005, NEVER - 1),
-  pins: fc.array(fc.integer({ min: 900, max: 7000 }), { maxLength: 3 }),
+  output: fc.constantFrom('delta', 'base', 'base', 'history'),
+  plan: fc.record({
+    fences: fc.array(keys, { maxLength: 5 }).map((fences) => fences.toSorted(compareBytes)),
+    forgetUpTo: sometimes(times),
+    archivedUpTo: sometimes(times),
+    upper: fc.constantFrom(6010, 10_000),
+    windowMicros: fc.constantFrom(3, 1001),
+  }),
+  job: fc.record({
+    ttlMicros: sometimes(fc.constantFrom(1, 4, 1000, 2003, 2 ** 60)),
+    takesOperands: fc.boolean(),
+  }),
+  versions: fc.constantFrom(0, 0, 0, 1, 2, 3),
+  horizon: fc.oneof(fc.constantFrom(Number.NEGATIVE_INFINITY, NEVER - 1), times),
+  pins: fc.array(times, { maxLength: 3 }),
   bounds: fc.tuple(keys, keys).map((pair) => pair.toSorted(compareBytes) as [Uint8Array, Uint8Array]),
   isClipped: fc.boolean(),
   isUniform: fc.boolean(),
@@ -83,8 +104,14 @@ function distinct(rows: readonly Row[]): Row[] {
   });
 }
 
+/** Returns a row as History has it. */
+function ended(row: Row): Row {
+  return { ...row, kind: PUT, endTimestamp: row.timestamp + 1 + (row.value.length % 3) };
+}
+
 function inputsOf({
   runs,
+  output,
   inputCodec,
   isUniform,
   isClipped,
@@ -93,9 +120,11 @@ function inputsOf({
   const bytes = new Map<string, Uint8Array>();
   const files = runs.map((rows, number): CompactionFile => {
     const isLone =
-      isUniform && new Set(rows.map(({ key }) => Buffer.from(key).toString('hex'))).size === rows.length;
+      isUniform &&
+      output !== 'history' &&
+      new Set(rows.map(({ key }) => Buffer.from(key).toString('hex'))).size === rows.length;
     const timestamp = 1000 * (number + 1) + 9;
-    const file = encodeSst(rows, {
+    const file = encodeSst(output === 'history' ? rows.map(ended) : rows, {
       codec: inputCodec,
       blockBytes: 50 + 400 * number,
       timestamps: isLone ? 'absent' : 'stored',
@@ -106,7 +135,7 @@ function inputsOf({
     return {
       ...facts,
       id,
-      tier: 'delta',
+      tier: output === 'history' ? output : 'delta',
       level: isLone ? 0 : 1,
       run: timestamp,
       lower: isClipped ? bounds[0] : minKey,
@@ -126,11 +155,9 @@ async function merged(given: Case, isPlain: boolean): Promise<MergeOutput[]> {
     output: given.output,
     level: 1,
     run: 1000 * given.runs.length + 9,
-    readable: { horizon: given.horizon, pins: given.pins },
-    upper: 10_000,
-    windowMicros: 1000,
+    readable: { horizon: given.horizon, pins: given.pins, versions: given.versions },
     reason: 'a test',
-    ...(isPlain ? {} : { fences: [FENCE] }),
+    ...given.plan,
   };
   const outputs: MergeOutput[] = [];
   const io: MergeIo = {
@@ -143,7 +170,8 @@ async function merged(given: Case, isPlain: boolean): Promise<MergeOutput[]> {
     emit: async (output) => void outputs.push(output),
   };
   const { blockBytes, codec, targetFileBytes } = given;
-  await executeMerge({ plan, targetFileBytes, writer: { blockBytes, codec }, readAheadBytes: 500 }, io);
+  const writer = { blockBytes, codec, filter: isPlain ? undefined : FILTER };
+  await executeMerge({ ...given.job, plan, targetFileBytes, writer, readAheadBytes: 500 }, io);
   return outputs;
 }
 
@@ -160,25 +188,72 @@ function rowsIn(outputs: readonly MergeOutput[]): unknown {
     }));
 }
 
+/** A file of History lies in one window, the others cross no fence; those of a stream ascend. */
+function expectInPlace(outputs: readonly MergeOutput[], { plan }: Case): void {
+  const uppers = new Map<number | undefined, Uint8Array>();
+  for (const { file, summary } of outputs) {
+    const { minKey, maxKey } = summary;
+    const window = file.tier === 'history' ? windowOf(file.minEndTimestamp, plan) : undefined;
+    const isCrossed = (fence: Uint8Array): boolean =>
+      compareBytes(minKey, fence) < 0 && compareBytes(fence, maxKey) <= 0;
+    if (window === undefined) expect(plan.fences?.filter(isCrossed)).toEqual([]);
+    else expect(windowOf(file.maxEndTimestamp, plan)).toEqual(window);
+    expect(compareBytes(uppers.get(window?.start) ?? minKey, minKey)).toBeLessThanOrEqual(0);
+    uppers.set(window?.start, keySuccessor(maxKey));
+  }
+}
+
+/** Returns the facts of the files, sizes among them, whichever was begun first and so has which salt. */
+function factsOf(outputs: readonly MergeOutput[]): string[] {
+  return outputs.map(({ summary }) => JSON.stringify(summary)).toSorted();
+}
+
 it('a merge of blocks gives the rows that a merge of rows gives, in files that verify', async () => {
+  const begin = vi.spyOn(BlockMerge, 'begin');
+  onTestFinished(() => begin.mockRestore());
   await fc.assert(
     fc.asyncProperty(cases, async (given) => {
+      begin.mockClear();
       const [plain, others] = await Promise.all([merged(given, true), merged(given, false)]);
       expect(rowsIn(plain)).toEqual(rowsIn(others));
+      if (plain.length > 0) expect(begin).toHaveBeenCalledOnce();
+      expectInPlace(plain, given);
       for (const { chunks, file } of plain) {
         const sst = Sst.openBytes(concatBytes(chunks));
         await sst.verify();
         expect(file.bytes).toBe(concatBytes(chunks).length);
       }
-      // With one file of each kind and blocks of the same size, the bytes are the same as well.
-      if (given.targetFileBytes < 2 ** 20 || given.output === 'base') return;
+      // Where no file is full, files and blocks end alike.
+      if (given.targetFileBytes < 2 ** 20) return;
+      expect(factsOf(plain)).toEqual(factsOf(others));
+      if (given.output !== 'delta') return;
       expect(plain.map(({ chunks }) => Buffer.from(concatBytes(chunks)).toString('hex'))).toEqual(
         others.map(({ chunks }) => Buffer.from(concatBytes(chunks)).toString('hex')),
       );
     }),
-    { numRuns: 300 },
+    { numRuns: 600 },
   );
-}, 60_000);
+}, 120_000);
+
+it.each([64, 65])('versions that end in %i windows go to as many files', async (windows) => {
+  const [drawn] = fc.sample(cases, { seed: 1, numRuns: 1 }) as [Case];
+  const key = Uint8Array.of(1);
+  const rows = Array.from(
+    { length: windows },
+    (_, at): Row => ({ key, timestamp: 100 - at, kind: PUT, value: key }),
+  );
+  const plan = { upper: 0, windowMicros: 1 };
+  const given: Case = {
+    ...drawn,
+    runs: [rows],
+    output: 'history',
+    plan,
+    job: {},
+    horizon: 0,
+    isClipped: false,
+  };
+  expect((await merged(given, true)).map(({ file }) => file.rows)).toEqual(rows.map(() => 1));
+});
 
 it('a version that has ended goes to History, also out of a file that is not from there', async () => {
   const { summary, bytes } = encodeSst([

@@ -13,14 +13,10 @@ export interface AssemblyFunctions {
   shortenMessage(from: number, length: number, seed: number): number;
   addToFilter(filter: number, lines: number, pairs: number, count: number): void;
   sortWindows(starts: number, count: number, length: number, digitMask: number): number;
-  begin(
-    lanes: number,
-    blockBytes: number,
-    packs: boolean,
-    intoBase: boolean,
-    readableFrom: number,
-    times: number,
-  ): number;
+  begin(lanes: number, blockBytes: number, packs: boolean, into: number, timestampMin: number): void;
+  beginRetention(horizon: number, newestHorizon: number, ttl: number, versions: number, pins: number): number;
+  beginStreams(windows: number): number;
+  roomForFence(length: number): number;
   roomForBlock(lane: number, length: number, rawBytes: number, isCompressed: boolean): number;
   roomForBytes(length: number): number;
   enter(
@@ -38,13 +34,14 @@ export interface AssemblyFunctions {
   keyLengthAt(lane: number): number;
   timestampAt(lane: number): number;
   finishLane(lane: number): void;
-  endFile(): void;
-  beginFile(): void;
+  endFile(stream: number): void;
+  beginFile(stream: number): void;
   winner(): number;
   run(): number;
   beginSlices(slices: number, bytes: number, blockBytes: number, packs: boolean): number;
   encodeSlices(from: number, to: number): number;
   readonly rowsLeft: { readonly value: number };
+  readonly stoppedStream: { readonly value: number };
   readonly facts: { readonly value: number };
 }
 

@@ -44,7 +44,7 @@ export class BlockWorkshop {
   /** All of the memory. */
   bytes: Uint8Array = new Uint8Array(0);
   /** What the module told last, by number. */
-  facts: Float64Array = new Float64Array(0);
+  #facts: Float64Array = new Float64Array(0);
   readonly #assembly: Assembly;
   #isReleased = false;
 
@@ -64,12 +64,13 @@ export class BlockWorkshop {
     if (this.bytes.length > 0) return;
     const { buffer } = this.#assembly.memory;
     this.bytes = new Uint8Array(buffer);
-    this.facts = new Float64Array(buffer, this.functions.facts.value >>> 0, FACTS);
+    this.#facts = new Float64Array(buffer, this.functions.facts.value >>> 0, FACTS);
   }
 
   /** The block that was encoded last. */
   get block(): EncodedBlock {
-    const { bytes, facts } = this;
+    const { bytes } = this;
+    const facts = this.#facts;
     // Places and counts as integers: doubles would be boxed, and take the slow way into views.
     const at = (fact: number): number => (facts[fact] as number) >>> 0;
     const keys = at(7);

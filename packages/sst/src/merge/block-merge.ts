@@ -1,9 +1,9 @@
 /**
  * Merges blocks of rows in WebAssembly: stored blocks in, stored blocks out, and nothing per row in between.
  *
- *     lane 0   [block][block] ─┐
- *     lane 1   [block]         ├──▶ run() ──▶ NEEDS a block for a lane, gives a BLOCK, …        until END
- *     lane 2   [block][block] ─┘
+ *     lane 0   [block][block] ─┐            ┌──▶ stream 0   [block][block]|[block]      delta, or what has not ended
+ *     lane 1   [block]         ├──▶ run() ──┼──▶ stream 1   [block]                     what has, by the window of its end
+ *     lane 2   [block][block] ─┘            └──▶ stream 2   [block][block]
  *
  * For puts and deletes, of which it drops the versions that no time needs; whoever has operands, range deletes or anything to ask
  * of a row merges with {@link MergingCursor}: range deletes are in no block, so it neither applies nor refuses them. No two inputs may have
@@ -14,55 +14,26 @@
  */
 import { ClorthoError } from '@clortho/base';
 import type { AssemblyFunctions } from '../assembly/assembly.ts';
-import { BlockWorkshop, ENCODED_BLOCK_BYTES_MAX, type EncodedBlock } from '../assembly/block-workshop.ts';
+import { BlockWorkshop, type EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Codec } from '../codec/codec.ts';
 import { lz4 } from '../codec/lz4.ts';
 import { none } from '../codec/none.ts';
 import { codecById } from '../codec/registry.ts';
-import { BLOCK_BYTES_MAX } from '../limits.ts';
+import { BLOCK_BYTES_MAX, KEY_BYTES_MAX } from '../limits.ts';
 import type { StoredBlocks } from '../reader/stored-blocks.ts';
+import { type BlockMergeOptions, checkMergeOptions, TARGETS } from './merge-options.ts';
 
 /** What {@link BlockMerge.run} stops for. */
 export const MERGED = 0;
 /** {@link BlockMerge.lane} needs its next block, or its end. */
 export const NEEDS = 1;
-/** {@link BlockMerge.block} has rows for the file in progress. */
+/** {@link BlockMerge.block} has rows for the file of {@link BlockMerge.stream}. */
 export const BLOCK = 2;
-/** After {@link BlockMerge.endFile}: the file is complete, and {@link BlockMerge.nextKey} begins the next one. */
+/** The file of {@link BlockMerge.stream} is complete, and {@link BlockMerge.nextKey} begins the next one. */
 export const KEY = 3;
-/** Into base: {@link BlockMerge.superseded} ended and is needed. */
-export const SUPERSEDED = 4;
-
-/** What to merge into. */
-export interface BlockMergeOptions {
-  /** How many inputs there are: 1 to {@link LANES_MAX}. */
-  readonly lanes: number;
-  /** How large the blocks are that come out: 1 byte to 1 MiB. */
-  readonly blockBytes: number;
-  readonly codec: 'none' | 'lz4';
-  /** Deletes vanish, and of each key only the newest version stays: the others are told one by one. */
-  readonly intoBase: boolean;
-  /** Versions that ended are needed if they were visible after `horizon` or at one of `pins`. */
-  readonly horizon: number;
-  readonly pins: readonly number[];
-}
-
-/** A put that ended: key and value are slices of `bytes`. */
-export interface SupersededRow {
-  readonly bytes: Uint8Array;
-  readonly keyStart: number;
-  readonly keyEnd: number;
-  readonly timestamp: number;
-  readonly endTimestamp: number;
-  readonly valueStart: number;
-  readonly valueEnd: number;
-}
-
-/** The most inputs of a merge: each may need room for the largest block there is. */
-export const LANES_MAX = 16;
 
 /** `run` of the module found rows that cannot be. */
-const DAMAGED = 5;
+const DAMAGED = 4;
 /** No bound. */
 const UNBOUNDED = 0xffff_ffff;
 
@@ -77,15 +48,22 @@ export class BlockMerge {
   #unfed: number;
 
   private constructor(workshop: BlockWorkshop, options: BlockMergeOptions) {
-    const { lanes, blockBytes, codec, intoBase, horizon, pins } = options;
+    const { lanes, blockBytes, codec, into, horizon, pins, versions = 0, windows = [0] } = options;
+    const {
+      ttl = Number.POSITIVE_INFINITY,
+      newestHorizon = horizon,
+      timestampMin = Number.NEGATIVE_INFINITY,
+    } = options;
     this.#workshop = workshop;
     this.#functions = workshop.functions;
     this.#sources = Array.from({ length: lanes }, () => undefined);
     this.#unfed = 2 ** lanes - 1;
-    const packs = codec === 'lz4';
-    const pinsAt = this.#functions.begin(lanes, blockBytes, packs, intoBase, horizon, pins.length);
+    this.#functions.begin(lanes, blockBytes, codec === 'lz4', TARGETS.indexOf(into), timestampMin);
+    const pinsAt = this.#functions.beginRetention(horizon, newestHorizon, ttl, versions, pins.length);
+    const windowsAt = this.#functions.beginStreams(windows.length);
     workshop.look();
     new Float64Array(workshop.bytes.buffer, pinsAt, pins.length).set(pins);
+    new Float64Array(workshop.bytes.buffer, windowsAt, windows.length).set(windows);
   }
 
   /**
@@ -94,7 +72,7 @@ export class BlockMerge {
    * @throws {ClorthoError} `CLORTHO_INVALID` for an option out of bounds.
    */
   static begin(options: BlockMergeOptions): BlockMerge | undefined {
-    checkOptions(options);
+    checkMergeOptions(options);
     const workshop = BlockWorkshop.take();
     return workshop && new BlockMerge(workshop, options);
   }
@@ -167,14 +145,27 @@ export class BlockMerge {
     return stop;
   }
 
-  /** Ends the file in progress with the key in progress: {@link run} returns `KEY` before the next one. */
+  /** The stream that `BLOCK` or `KEY` was returned for. */
+  get stream(): number {
+    return this.#functions.stoppedStream.value;
+  }
+
+  /** After `BLOCK`: ends that file with the key in progress. {@link run} returns `KEY` before its stream is given another. */
   endFile(): void {
-    this.#functions.endFile();
+    this.#functions.endFile(this.stream);
+  }
+
+  /** Ends the file of stream 0 before the first key from `fence` on, unless it ends earlier. The next file has no fence. */
+  endFileAt(fence: Uint8Array): void {
+    // What is beyond orders no key.
+    const bytes = fence.subarray(0, KEY_BYTES_MAX + 1);
+    this.#workshop.look();
+    this.#workshop.bytes.set(bytes, this.#functions.roomForFence(bytes.length));
   }
 
   /** Goes on after `KEY`. */
   beginFile(): void {
-    this.#functions.beginFile();
+    this.#functions.beginFile(this.stream);
   }
 
   /** The key that the next file begins with, a view. */
@@ -185,21 +176,6 @@ export class BlockMerge {
   /** What `BLOCK` was returned for. */
   get block(): EncodedBlock {
     return this.#workshop.block;
-  }
-
-  /** What `SUPERSEDED` was returned for. */
-  get superseded(): SupersededRow {
-    const { bytes, facts } = this.#workshop;
-    const at = (fact: number): number => facts[fact] as number;
-    return {
-      bytes,
-      keyStart: at(0),
-      keyEnd: at(0) + at(1),
-      timestamp: at(2),
-      endTimestamp: at(3),
-      valueStart: at(4),
-      valueEnd: at(4) + at(5),
-    };
   }
 
   /** Gives up the memory. The merge must not be used afterwards. */
@@ -219,20 +195,6 @@ export class BlockMerge {
     const start = this.#functions.keyAt(lane) >>> 0;
     return this.#workshop.bytes.subarray(start, start + this.#functions.keyLengthAt(lane));
   }
-}
-
-function checkOptions({ lanes, blockBytes, codec, horizon, pins }: BlockMergeOptions): void {
-  const check = (isValid: boolean, wanted: string, option: string): void => {
-    if (!isValid) throw new ClorthoError('CLORTHO_INVALID', `a merge of blocks takes ${wanted}: ${option}`);
-  };
-  const isUpTo = (count: number, max: number): boolean =>
-    Number.isInteger(count) && count >= 1 && count <= max;
-  const isTime = (time: number): boolean => typeof time === 'number' && !Number.isNaN(time);
-  check(isUpTo(lanes, LANES_MAX), `1 to ${LANES_MAX} lanes`, `lanes=${lanes}`);
-  check(isUpTo(blockBytes, ENCODED_BLOCK_BYTES_MAX), 'blocks of 1 byte to 1 MiB', `blockBytes=${blockBytes}`);
-  check(codec === 'none' || codec === 'lz4', 'none or lz4', `codec=${codec}`);
-  check(isTime(horizon), 'a time', `horizon=${horizon}`);
-  check(Array.isArray(pins) && pins.every(isTime), 'an array of times', 'pins');
 }
 
 /** Returns what the module takes of a block: LZ4 as it is, all else without its codec; `undefined` if that fails. */

@@ -29,7 +29,7 @@ async function mergedAlone(sst: Sst, blockBytes: number, timestamps?: 'absent'):
     lanes: 1,
     blockBytes,
     codec: 'lz4',
-    intoBase: false,
+    into: 'delta',
     horizon: Number.NEGATIVE_INFINITY,
     pins: [],
   });
@@ -163,7 +163,7 @@ it('values that claim to come to 2^32 bytes are refused, not taken from the memo
 });
 
 describe('what a merge of blocks refuses', () => {
-  const options = { lanes: 1, blockBytes: 100, codec: 'lz4', intoBase: false, horizon: 0, pins: [] } as const;
+  const options = { lanes: 1, blockBytes: 100, codec: 'lz4', into: 'delta', horizon: 0, pins: [] } as const;
   const invalid = expect.objectContaining({ code: 'CLORTHO_INVALID' });
 
   it.each<object>([
@@ -175,6 +175,15 @@ describe('what a merge of blocks refuses', () => {
     { codec: 'deflate' },
     { horizon: undefined },
     { pins: [Number.NaN] },
+    { into: 'current' },
+    { versions: -1 },
+    { ttl: 0 },
+    { ttl: 1.5 },
+    { newestHorizon: Number.NaN },
+    { timestampMin: 2 ** 53 },
+    { windows: [] },
+    { windows: [2, 2] },
+    { windows: Array.from({ length: 65 }, (_, end) => end) },
   ])('%o', (wrong) => {
     expect(() => BlockMerge.begin({ ...options, ...wrong })).toThrow(invalid);
   });

@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts';
 const DELTA = 'src/merge/reduce-delta.js';
 const BASE = 'src/merge/reduce-base.js';
 const MERGE = 'src/merge/execute-merge.js';
-const BLOCKS = 'src/merge/plain-steps.js';
+const BLOCKS = 'src/merge/plain-options.js';
 const READABLE = 'src/strategy/readable.js';
 
 const NEEDED = 'if (!isNeeded(rules, life, lives.length - 1 - index))';
@@ -170,8 +170,8 @@ export const VERSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: BLOCKS,
-        find: 'const { horizon, pins } = plan.readable;',
-        replace: 'const { horizon } = plan.readable, pins = [];',
+        find: 'const { horizon, pins, versions } = rules.readable;',
+        replace: 'const { horizon, versions } = rules.readable, pins = [];',
       },
     ],
   },
@@ -181,15 +181,21 @@ export const VERSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: BLOCKS,
-        find: 'codec, intoBase, horizon, pins }',
-        replace: 'codec, intoBase, horizon: horizon + 1, pins }',
+        find: 'ttl: rules.ttlMicros,',
+        replace: 'ttl: rules.ttlMicros, horizon: horizon + 1,',
       },
     ],
   },
   {
     name: 'a merge of blocks forgets what ended',
     rule: INTERVALS,
-    edits: [{ file: BLOCKS, find: 'const full = this.#supersede();', replace: 'const full = undefined;' }],
+    edits: [
+      {
+        file: 'src/merge/plain-steps.js',
+        find: 'if (this.#stream().appendBlock(',
+        replace: 'if (merge.stream === 0 && this.#stream().appendBlock(',
+      },
+    ],
   },
   {
     name: 'pins are ignored',
