@@ -157,6 +157,7 @@ export function winner(): i32 {
 /** Merges until something has to be done outside. */
 export function run(): i32 {
   if (!isBuilt) build();
+  const main = streamAt(0);
   while (true) {
     const lane = laneAt(winner());
     if (isPassed) {
@@ -184,7 +185,7 @@ export function run(): i32 {
       continue;
     }
     const hasEnded = into == HISTORY || (into == BASE && !isNewKey);
-    const stream = hasEnded ? streamOfEnd(end) : streamAt(0);
+    const stream = hasEnded ? streamOfEnd(end) : main;
     const isFirst = isNewKey || stream.key != keys;
     if ((isFirst && endsBefore(stream, lane)) || isFullFor(stream.builder, lane.keyLength + lane.valueLength))
       return stopFor(stream);

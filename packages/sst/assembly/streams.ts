@@ -5,7 +5,7 @@
  *     stream 1 + i   rows that ended in window i
  *
  * Invariants:
- * - A stream takes memory from its first row on.
+ * - A stream takes memory once it is asked for.
  */
 import { Builder, newBuilder } from './block';
 import { compareKeys } from './keys';
