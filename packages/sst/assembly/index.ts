@@ -18,6 +18,7 @@ export {
   timestampAt,
   winner,
 } from './merge';
+export { beginRangeDeletes } from './range-deletes';
 export { beginRetention } from './retention';
 export { beginSlices, encodeSlices } from './slices';
 export { sortWindows } from './sort';

@@ -3,8 +3,8 @@
  *
  *     lanes ──▶ tree of losers ──▶ the least row ──▶ is it needed? ──▶ the block of its stream ──full──▶ BLOCK
  *
- * Rows are puts and deletes. Of the versions of a key, newest first, each is judged when it comes by the one before it: it was
- * visible from its own timestamp to that of the other. Rows of History say themselves when they ended.
+ * Of the versions of a key, newest first, each is judged when it comes by the one before it: it was
+ * visible from its own timestamp to that of the other, or of a range delete. Rows of History say themselves when they ended.
  *
  * Invariants:
  * - What `run` returns for is not passed yet: it is looked at again by the next call, unless it is a row that fills a block alone.
@@ -25,7 +25,8 @@ import {
 } from './lane';
 import { decompress } from './lz4';
 import { commonLength, copyOver, releaseAll, reserve, roomOf } from './memory';
-import { integerOf, isListed, isReadable, staysNewest } from './retention';
+import { deletedAt, locate } from './range-deletes';
+import { integerOf, isListed, isReadable, keepsAll, staysNewest } from './retention';
 import { endsBefore, Stream, streamAt, streamOfEnd, unfinishedStream } from './streams';
 
 /** What `run` returns: see `src/merge/block-merge.ts`. */
@@ -66,7 +67,7 @@ let stagingRoom: usize = 0;
 /** The stream that `run` returned for. */
 export let stoppedStream: i32 = 0;
 
-/** Begins a merge of `count` lanes; its retention and its streams are begun next. */
+/** Begins a merge of `count` lanes; its retention, streams and range deletes are begun next. */
 export function begin(count: i32, blockBytes: usize, packs: bool, target: i32, raisedTo: f64): void {
   releaseAll();
   laneCount = count;
@@ -178,13 +179,15 @@ export function run(): i32 {
       if (order < 0 || (order == 0 && lane.timestamp >= lastTimestamp)) return DAMAGED;
       isNewKey = order != 0;
     }
-    if (lane.kind == MERGE) return DAMAGED;
-    const end = into == HISTORY ? lane.end : isNewKey ? NUMBER_MAX : lastTimestamp;
+    if (lane.kind == MERGE && !(into == DELTA && keepsAll())) return DAMAGED;
+    if (isNewKey) locate(lane);
+    const end =
+      into == HISTORY ? lane.end : min(isNewKey ? NUMBER_MAX : lastTimestamp, deletedAt(lane.timestamp));
     if (!isNeeded(lane, isNewKey, end)) {
       pass(lane, isNewKey);
       continue;
     }
-    const hasEnded = into == HISTORY || (into == BASE && !isNewKey);
+    const hasEnded = into == HISTORY || (into == BASE && (!isNewKey || end != NUMBER_MAX));
     const stream = hasEnded ? streamOfEnd(end) : main;
     const isFirst = isNewKey || stream.key != keys;
     if ((isFirst && endsBefore(stream, lane)) || isFullFor(stream.builder, lane.keyLength + lane.valueLength))
@@ -201,7 +204,7 @@ export function run(): i32 {
 function isNeeded(lane: Lane, isNewKey: bool, end: i64): bool {
   if (isNewKey && into == DELTA) return true;
   if (lane.kind == DELETE) return into != BASE && isReadable(lane.timestamp, end);
-  if (isNewKey && into == BASE && staysNewest(lane.timestamp)) return true;
+  if (end == NUMBER_MAX && into == BASE && staysNewest(lane.timestamp)) return true;
   return isListed(isNewKey ? 0 : puts) || isReadable(lane.timestamp, end);
 }
 

@@ -25,6 +25,11 @@ export function beginRetention(from: f64, newestFrom: f64, lifetime: f64, listed
   return pins;
 }
 
+/** Tells whether all times are readable. */
+export function keepsAll(): bool {
+  return horizon < -NUMBER_MAX;
+}
+
 /** Tells whether a put is among those that histories list, after so many newer ones of its key. */
 export function isListed(newer: i64): bool {
   return newer < versions;

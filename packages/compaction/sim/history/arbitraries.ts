@@ -209,6 +209,7 @@ function settingOf({ keeps, lives, partBytes }: Profile): fc.Arbitrary<Setting> 
     runsMax: fc.integer({ min: 1, max: 4 }),
     baseBytes: fc.constantFrom(0, 1_000_000),
     partBytes: fc.constantFrom(...partBytes),
+    isByRows: fc.boolean(),
   }) satisfies fc.Arbitrary<Setting>;
   // What is kept by number or without timestamps has no time to live.
   return setting.map((drawn) =>

@@ -145,13 +145,14 @@ export class Compactor {
 
   async #execute(plan: MergePlan): Promise<CompactionFile[]> {
     const outputs: CompactionFile[] = [];
-    const { ttl, fileBytes, keeps } = this.#setting;
+    const { ttl, fileBytes, keeps, isByRows = false } = this.#setting;
     const job = {
       plan,
       ...functionsOf(keeps),
       ttlMicros: ttl,
       targetFileBytes: fileBytes[this.#merges++ % 2],
-      writer: { codec: 'none' },
+      // The default filter; but no job that names one goes by blocks.
+      writer: { codec: 'none', filter: isByRows ? { family: 'split-block-bloom' } : undefined },
     } as const;
     const emit: Parameters<typeof executeMerge>[1]['emit'] = async ({ file, chunks }) => {
       outputs.push(this.#objects.output(file, chunks));

@@ -10,8 +10,7 @@ const KEPT: Setting = {
   partBytes: 1_000_000,
 };
 
-/** By what they show. */
-export const frozenSchedules: Readonly<Record<string, Schedule>> = {
+const FOUND: Readonly<Record<string, Schedule>> = {
   'a delete at the very horizon leaves the history that begins there as it was': {
     setting: KEPT,
     steps: [put(0), base(0), deleteRange(0, 0), horizon(2), base(0)],
@@ -183,6 +182,14 @@ export const frozenSchedules: Readonly<Record<string, Schedule>> = {
     steps: [put(0), put(0), delta(0, 0), remove(1), merge(2), compact({ by: 'move' })],
   },
 };
+
+/** By what they show; each as merges go by themselves, and row by row. */
+export const frozenSchedules: Readonly<Record<string, Schedule>> = Object.fromEntries(
+  Object.entries(FOUND).flatMap(([name, { setting, steps }]) => [
+    [name, { setting, steps }],
+    [`${name}, row by row`, { setting: { ...setting, isByRows: true }, steps }],
+  ]),
+);
 
 type Commit = Step & { readonly type: 'commit' };
 

@@ -77,6 +77,8 @@ export interface Setting {
   readonly partBytes: number;
   /** From this size on, files with keys of their own move; never, if absent. */
   readonly moveBytes?: number | undefined;
+  /** Merges go row by row, also those that could go by blocks. */
+  readonly isByRows?: boolean | undefined;
   /** What else the family asks for; nothing, if absent. */
   readonly keeps?: Keeps | undefined;
 }

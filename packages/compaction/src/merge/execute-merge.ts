@@ -2,7 +2,7 @@
  * Executes a merge plan: streams the inputs through the rules of versions into new files.
  *
  *     inputs ──▶ merging cursor ──▶ versions of one key ──▶ reduce ──▶ streams of files ──▶ io.emit         any rows
- *            └─▶ merge of blocks in WebAssembly ─────────────────────┘                                      puts and deletes
+ *            └─▶ merge of blocks in WebAssembly ─────────────────────┘                                      most
  *
  * Invariants:
  * - Memory is bounded by a read-ahead per input, the versions of one key, and the files in progress.

@@ -1,10 +1,11 @@
 /** What a reduction needs to know beyond the versions of one key. */
-import type { RowKind } from '@clortho/sst';
+import type { RangeDeleteIndex, RowKind } from '@clortho/sst';
 import { isReadable, type Readable } from '../strategy/readable.ts';
 import type { VersionRules } from '../versions/version-rules.ts';
 
 /** The rules of a merge. The range deletes are those of the inputs. */
 export interface MergeRules extends VersionRules {
+  readonly rangeDeletes?: RangeDeleteIndex | undefined;
   /** The times whose answers must survive. */
   readonly readable: Readable;
   /** Every commit up to this timestamp that touched the merged keys is in the inputs or in base. */

@@ -1,4 +1,4 @@
-/** Which jobs are merged block by block, and what that merge is told of them: those of puts and deletes whose rules ask for timestamps alone. */
+/** Which jobs are merged block by block, and what that merge is told of them: those whose rules ask for keys and timestamps alone. */
 import { type BlockMergeOptions, ENCODED_BLOCK_BYTES_MAX, LANES_MAX, NEVER, WINDOWS_MAX } from '@clortho/sst';
 import type { CompactionFile } from '../strategy/compaction-file.ts';
 import { windowsBetween } from '../strategy/history-window.ts';
@@ -33,9 +33,10 @@ export function plainOptionsOf(
     blockBytes,
     codec,
     into: plan.output,
-    horizon,
+    horizon: isCopy(plan) ? Number.NEGATIVE_INFINITY : horizon,
     pins,
     versions,
+    rangeDeletes: rules.rangeDeletes,
     ttl: rules.ttlMicros,
     newestHorizon: rules.takesOperands ? rules.mergedUpTo : undefined,
     timestampMin: rules.forgetUpTo,
@@ -46,6 +47,7 @@ export function plainOptionsOf(
 function isPlain({ plan, filter, ttlMicros = 1, collectors = [], writer }: MergeJob): boolean {
   return (
     plan.inputs.every((file) => isPlainFile(file, plan)) &&
+    (isCopy(plan) || plan.inputs.every(({ merges }) => merges === 0)) &&
     Number.isInteger(ttlMicros) &&
     ttlMicros > 0 &&
     filter === undefined &&
@@ -54,9 +56,13 @@ function isPlain({ plan, filter, ttlMicros = 1, collectors = [], writer }: Merge
   );
 }
 
-/** Tells whether a file has puts and deletes alone, none of which has ended; for History, puts. */
+/** Tells whether a merge within delta has nothing to drop or to fold, as all that it reads is within the readable times. */
+function isCopy({ output, inputs, readable }: MergePlan): boolean {
+  return output === 'delta' && inputs.every(({ minTimestamp }) => minTimestamp >= readable.horizon);
+}
+
+/** Tells whether no row of a file has ended; for History, whether it has no deletes. */
 function isPlainFile(file: CompactionFile, { output }: MergePlan): boolean {
-  if (file.merges + file.rangeDeletes > 0) return false;
   return output === 'history'
     ? file.deletes === 0
     : file.tier !== 'history' && file.minEndTimestamp === NEVER;

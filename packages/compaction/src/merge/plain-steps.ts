@@ -1,12 +1,12 @@
 /**
- * Merging block by block, for what most merges are: puts and deletes, and no rule that looks into rows.
+ * Merging block by block, for what most merges are: no operands to fold, and no rule that looks into rows.
  *
  *     chain of files ──▶ stored blocks ──▶ BlockMerge ──▶ stored blocks ──▶ outputs
  *
  * Invariants:
- * - The outputs have the rows that {@link RowSteps} would give them.
+ * - The outputs have the rows that {@link RowSteps} would give them; but an operand that rests on nothing stays one, over what shows that.
  */
-import { allEnded, copyBytes, invariant } from '@clortho/base';
+import { allEnded, copyBytes, EMPTY_BYTES, invariant } from '@clortho/base';
 import {
   BLOCK,
   BLOCKED,
@@ -66,8 +66,7 @@ export class PlainSteps implements MergeSteps {
     const options = plainOptionsOf(job, rules, chains.length);
     const merge = options && BlockMerge.begin(options);
     if (options === undefined || merge === undefined) return undefined;
-    const fence = job.plan.fences?.[0];
-    if (fence !== undefined) merge.endFileAt(fence);
+    fenceOff(merge, outputs.main, EMPTY_BYTES);
     const lanes = chains.map((chain) => new Lane(chain, readAheadBytes));
     return new PlainSteps(merge, lanes, outputs, options.windows);
   }
@@ -129,8 +128,7 @@ export class PlainSteps implements MergeSteps {
     const next = copyBytes(this.#merge.nextKey);
     const output = stream.finish(next);
     this.#merge.beginFile();
-    const fence = stream.fenceAbove({ keyBytes: next, keyStart: 0, keyEnd: next.length });
-    if (fence !== undefined) this.#merge.endFileAt(fence);
+    fenceOff(this.#merge, stream, next);
     return output;
   }
 
@@ -145,6 +143,12 @@ export class PlainSteps implements MergeSteps {
   #lane(number: number): Lane {
     return this.#lanes[number] as Lane;
   }
+}
+
+/** Has the file that begins with `first` end at its fence, if it has one. */
+function fenceOff(merge: BlockMerge, stream: OutputStream, first: Uint8Array): void {
+  const fence = stream.fenceAbove({ keyBytes: first, keyStart: 0, keyEnd: first.length });
+  if (fence !== undefined) merge.endFileAt(fence);
 }
 
 /** Disjoint files, opened one after the other. */

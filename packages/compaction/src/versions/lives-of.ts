@@ -32,29 +32,23 @@ export interface Life {
 export function livesOf(group: VersionGroup, rules: VersionRules): Life[] {
   const lives: Life[] = [];
   const fragment = rules.rangeDeletes?.locate(group.keyBytes, group.keyStart, group.keyEnd) ?? NO_FRAGMENT;
-  let below: Life | undefined;
+  let base = 0;
+  /** From when on an operand rests on nothing, judged with the range deletes at its very timestamp. */
+  let goneAt = Number.NEGATIVE_INFINITY;
   for (let index = group.length - 1; index >= 0; index -= 1) {
     const timestamp = group.timestamps[index] as number;
-    // `below` is what the key was just before this version, judged with the range deletes at its very timestamp.
-    if (below !== undefined && (below.end <= timestamp || below.expiry <= timestamp)) {
-      below = undefined;
-    }
     const expiry = expiryOf(rules, group, index);
     // A put that the filter never lets be there is a delete.
     if (group.kinds[index] === DELETE || expiry <= timestamp) {
-      below = undefined;
+      goneAt = timestamp;
       continue;
     }
     const deletedAt = rules.rangeDeletes?.oldestAfter(fragment, timestamp) ?? NEVER;
-    below = {
-      timestamp,
-      end: Math.min(group.ends[index] as number, deletedAt),
-      expiry,
-      version: index,
-      base: group.kinds[index] === MERGE && below !== undefined ? below.base : index,
-    };
+    const end = Math.min(group.ends[index] as number, deletedAt);
+    if (group.kinds[index] !== MERGE || goneAt <= timestamp) base = index;
+    goneAt = Math.min(end, expiry);
     const next = index > 0 ? (group.timestamps[index - 1] as number) : NEVER;
-    lives.push(next < below.end ? { ...below, end: next } : below);
+    lives.push({ timestamp, end: Math.min(end, next), expiry, version: index, base });
   }
   return lives;
 }

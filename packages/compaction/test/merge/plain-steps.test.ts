@@ -1,5 +1,15 @@
 import { compareBytes, concatBytes, freeMemory, keySuccessor } from '@clortho/base';
-import { BlockMerge, DELETE, encodeSst, NEVER, PUT, type Row, Sst } from '@clortho/sst';
+import {
+  BlockMerge,
+  DELETE,
+  encodeSst,
+  MERGE,
+  NEVER,
+  PUT,
+  type RangeDelete,
+  type Row,
+  Sst,
+} from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
@@ -18,12 +28,13 @@ const FILTER = { family: 'split-block-bloom' } as const;
 
 interface Case {
   readonly runs: readonly (readonly Row[])[];
+  readonly rangeDeletes: readonly RangeDelete[];
   readonly blockBytes: number;
   readonly codec: 'none' | 'lz4';
   readonly inputCodec: 'none' | 'lz4' | 'deflate';
   readonly output: MergePlan['output'];
   readonly plan: Pick<MergePlan, 'fences' | 'forgetUpTo' | 'archivedUpTo' | 'upper' | 'windowMicros'>;
-  readonly job: Pick<MergeJob, 'ttlMicros' | 'takesOperands'>;
+  readonly job: Pick<MergeJob, 'ttlMicros' | 'takesOperands' | 'operator'>;
   readonly versions: number;
   readonly horizon: number;
   readonly pins: readonly number[];
@@ -68,6 +79,10 @@ const cases: fc.Arbitrary<Case> = fc.record({
   runs: fc
     .integer({ min: 1, max: 6 })
     .chain((count) => fc.tuple(...Array.from({ length: count }, (_, at) => run(at)))),
+  rangeDeletes: fc.oneof(
+    fc.constant([]),
+    fc.array(fc.record({ start: keys, end: keys, timestamp: times }), { maxLength: 24, size: 'max' }),
+  ),
   blockBytes: fc.constantFrom(1, 100, 700, 32 * 1024),
   codec: fc.constantFrom('none', 'lz4'),
   inputCodec: fc.constantFrom('none', 'lz4', 'lz4', 'deflate'),
@@ -92,6 +107,17 @@ const cases: fc.Arbitrary<Case> = fc.record({
   targetFileBytes: fc.constantFrom(1, 2000, 100_000, 32 * 1024 * 1024),
 });
 
+const KEY = Uint8Array.of(1);
+/** For cases that are written by hand: what does not matter is drawn. */
+const ONE_RUN: Case = {
+  ...(fc.sample(cases, { seed: 1, numRuns: 1 })[0] as Case),
+  rangeDeletes: [],
+  job: {},
+  versions: 0,
+  pins: [],
+  isClipped: false,
+};
+
 function distinct(rows: readonly Row[]): Row[] {
   const sorted = rows
     .map((row) => (row.kind === DELETE ? { ...row, value: new Uint8Array(0) } : row))
@@ -111,6 +137,7 @@ function ended(row: Row): Row {
 
 function inputsOf({
   runs,
+  rangeDeletes,
   output,
   inputCodec,
   isUniform,
@@ -124,7 +151,12 @@ function inputsOf({
       output !== 'history' &&
       new Set(rows.map(({ key }) => Buffer.from(key).toString('hex'))).size === rows.length;
     const timestamp = 1000 * (number + 1) + 9;
-    const file = encodeSst(output === 'history' ? rows.map(ended) : rows, {
+    const deleted = rangeDeletes.filter(
+      (range) =>
+        Math.floor(range.timestamp / 1000) === number + 1 && compareBytes(range.start, range.end) < 0,
+    );
+    const file = encodeSst(output === 'history' ? rows.map(ended) : deleted.length === 2 ? [] : rows, {
+      rangeDeletes: output === 'history' ? [] : deleted,
       codec: inputCodec,
       blockBytes: 50 + 400 * number,
       timestamps: isLone ? 'absent' : 'stored',
@@ -158,6 +190,7 @@ async function merged(given: Case, isPlain: boolean): Promise<MergeOutput[]> {
     readable: { horizon: given.horizon, pins: given.pins, versions: given.versions },
     reason: 'a test',
     ...given.plan,
+    fences: given.output === 'base' ? given.plan.fences : undefined,
   };
   const outputs: MergeOutput[] = [];
   const io: MergeIo = {
@@ -188,7 +221,7 @@ function rowsIn(outputs: readonly MergeOutput[]): unknown {
     }));
 }
 
-/** A file of History lies in one window, the others cross no fence; those of a stream ascend. */
+/** A file of History lies in one window, one of Current crosses no fence; those of a stream ascend. */
 function expectInPlace(outputs: readonly MergeOutput[], { plan }: Case): void {
   const uppers = new Map<number | undefined, Uint8Array>();
   for (const { file, summary } of outputs) {
@@ -196,10 +229,10 @@ function expectInPlace(outputs: readonly MergeOutput[], { plan }: Case): void {
     const window = file.tier === 'history' ? windowOf(file.minEndTimestamp, plan) : undefined;
     const isCrossed = (fence: Uint8Array): boolean =>
       compareBytes(minKey, fence) < 0 && compareBytes(fence, maxKey) <= 0;
-    if (window === undefined) expect(plan.fences?.filter(isCrossed)).toEqual([]);
-    else expect(windowOf(file.maxEndTimestamp, plan)).toEqual(window);
+    if (file.tier === 'current') expect(plan.fences?.filter(isCrossed)).toEqual([]);
+    if (window !== undefined) expect(windowOf(file.maxEndTimestamp, plan)).toEqual(window);
     expect(compareBytes(uppers.get(window?.start) ?? minKey, minKey)).toBeLessThanOrEqual(0);
-    uppers.set(window?.start, keySuccessor(maxKey));
+    uppers.set(window?.start, file.upper as Uint8Array);
   }
 }
 
@@ -235,22 +268,36 @@ it('a merge of blocks gives the rows that a merge of rows gives, in files that v
   );
 }, 120_000);
 
+it.each([
+  [1001, [3], [2], [1]],
+  [1002, [3], [1, 2]],
+])('operands are copied unless a horizon of %i may fold them', async (horizon, ...values) => {
+  const begin = vi.spyOn(BlockMerge, 'begin');
+  onTestFinished(() => begin.mockRestore());
+  const rows = [3, 2, 1].map(
+    (at): Row => ({ key: KEY, timestamp: 1000 + at, kind: MERGE, value: Uint8Array.of(at) }),
+  );
+  const [output] = await merged(
+    { ...ONE_RUN, runs: [rows], output: 'delta', job: { operator: 'append' }, horizon },
+    true,
+  );
+  const sst = Sst.openBytes(concatBytes(output?.chunks ?? []));
+  expect(rowsOf(sst.cursor()).map(({ value }) => [...value])).toEqual(values);
+  expect(output?.file.merges).toBe(values.length);
+  expect(begin).toHaveBeenCalledTimes(values.length === rows.length ? 1 : 0);
+});
+
 it.each([64, 65])('versions that end in %i windows go to as many files', async (windows) => {
-  const [drawn] = fc.sample(cases, { seed: 1, numRuns: 1 }) as [Case];
-  const key = Uint8Array.of(1);
   const rows = Array.from(
     { length: windows },
-    (_, at): Row => ({ key, timestamp: 100 - at, kind: PUT, value: key }),
+    (_, at): Row => ({ key: KEY, timestamp: 100 - at, kind: PUT, value: KEY }),
   );
-  const plan = { upper: 0, windowMicros: 1 };
   const given: Case = {
-    ...drawn,
+    ...ONE_RUN,
     runs: [rows],
     output: 'history',
-    plan,
-    job: {},
+    plan: { upper: 0, windowMicros: 1 },
     horizon: 0,
-    isClipped: false,
   };
   expect((await merged(given, true)).map(({ file }) => file.rows)).toEqual(rows.map(() => 1));
 });

@@ -427,7 +427,21 @@ const BASE_BESIDE_DELTA: Schedule = {
     { type: 'finish', index: 0 },
   ],
 };
-const EXAMPLES: [Schedule][] = [[BASE_BESIDE_DELTA]];
+/** An operand is folded in delta, after a rest in which the put below it must not have left. */
+const FOLD_AFTER_REST: Schedule = {
+  ...BASE_BESIDE_DELTA,
+  keeps: 'all',
+  options: { ...BASE_BESIDE_DELTA.options, deltaRuns: 2, inputBytesMax: Number.POSITIVE_INFINITY },
+  steps: [
+    ...putsOf(0),
+    ...putsOf(0),
+    { type: 'compact' },
+    { type: 'commit', gap: 0, range: undefined, rows: [[0, 'merge']] },
+    ...putsOf(1),
+    { type: 'horizon', step: 9 },
+  ],
+};
+const EXAMPLES: [Schedule][] = [[BASE_BESIDE_DELTA], [FOLD_AFTER_REST]];
 
 describe('strategies and merges over files', () => {
   it('keep every readable answer, and come to rest', async () => {

@@ -15,6 +15,7 @@ export interface AssemblyFunctions {
   sortWindows(starts: number, count: number, length: number, digitMask: number): number;
   begin(lanes: number, blockBytes: number, packs: boolean, into: number, timestampMin: number): void;
   beginRetention(horizon: number, newestHorizon: number, ttl: number, versions: number, pins: number): number;
+  beginRangeDeletes(at: number, timestamps: number, bounds: number): void;
   beginStreams(windows: number): number;
   roomForFence(length: number): number;
   roomForBlock(lane: number, length: number, rawBytes: number, isCompressed: boolean): number;

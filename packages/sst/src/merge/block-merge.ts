@@ -5,8 +5,7 @@
  *     lane 1   [block]         ├──▶ run() ──┼──▶ stream 1   [block]                     what has, by the window of its end
  *     lane 2   [block][block] ─┘            └──▶ stream 2   [block][block]
  *
- * For puts and deletes, of which it drops the versions that no time needs; whoever has operands, range deletes or anything to ask
- * of a row merges with {@link MergingCursor}: range deletes are in no block, so it neither applies nor refuses them. No two inputs may have
+ * It drops the versions that no time needs; whoever has operands to fold, or anything to ask of a row, merges with {@link MergingCursor}. No two inputs may have
  * the same key at the same timestamp. What comes out are the bytes that {@link SstWriter} makes of the same rows.
  *
  * Invariants:
@@ -21,6 +20,7 @@ import { none } from '../codec/none.ts';
 import { codecById } from '../codec/registry.ts';
 import { BLOCK_BYTES_MAX, KEY_BYTES_MAX } from '../limits.ts';
 import type { StoredBlocks } from '../reader/stored-blocks.ts';
+import { FlatRangeDeletes } from './flat-range-deletes.ts';
 import { type BlockMergeOptions, checkMergeOptions, TARGETS } from './merge-options.ts';
 
 /** What {@link BlockMerge.run} stops for. */
@@ -34,6 +34,8 @@ export const KEY = 3;
 
 /** `run` of the module found rows that cannot be. */
 const DAMAGED = 4;
+/** Range deletes are copied in one go, to memory that is kept. */
+const RANGE_DELETES_BYTES_MAX = 8 * 1024 * 1024;
 /** No bound. */
 const UNBOUNDED = 0xffff_ffff;
 
@@ -47,7 +49,11 @@ export class BlockMerge {
   /** A bit for each lane that was given neither a block nor its end. */
   #unfed: number;
 
-  private constructor(workshop: BlockWorkshop, options: BlockMergeOptions) {
+  private constructor(
+    workshop: BlockWorkshop,
+    options: BlockMergeOptions,
+    deletes: FlatRangeDeletes | undefined,
+  ) {
     const { lanes, blockBytes, codec, into, horizon, pins, versions = 0, windows = [0] } = options;
     const {
       ttl = Number.POSITIVE_INFINITY,
@@ -61,20 +67,25 @@ export class BlockMerge {
     this.#functions.begin(lanes, blockBytes, codec === 'lz4', TARGETS.indexOf(into), timestampMin);
     const pinsAt = this.#functions.beginRetention(horizon, newestHorizon, ttl, versions, pins.length);
     const windowsAt = this.#functions.beginStreams(windows.length);
+    const deletesAt = this.#functions.roomForBytes(deletes?.bytes ?? 0);
+    this.#functions.beginRangeDeletes(deletesAt, deletes?.timestampCount ?? 0, deletes?.boundCount ?? 0);
     workshop.look();
+    deletes?.writeTo(workshop.bytes.buffer, deletesAt);
     new Float64Array(workshop.bytes.buffer, pinsAt, pins.length).set(pins);
     new Float64Array(workshop.bytes.buffer, windowsAt, windows.length).set(windows);
   }
 
   /**
-   * Begins a merge; `undefined` on a runtime without WebAssembly.
+   * Begins a merge; `undefined` on a runtime without WebAssembly, and where range deletes take more than 8 MiB.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` for an option out of bounds.
    */
   static begin(options: BlockMergeOptions): BlockMerge | undefined {
     checkMergeOptions(options);
+    const deletes = options.rangeDeletes && new FlatRangeDeletes(options.rangeDeletes);
+    if (deletes !== undefined && deletes.bytes > RANGE_DELETES_BYTES_MAX) return undefined;
     const workshop = BlockWorkshop.take();
-    return workshop && new BlockMerge(workshop, options);
+    return workshop && new BlockMerge(workshop, options, deletes);
   }
 
   /**
@@ -127,7 +138,7 @@ export class BlockMerge {
   /**
    * Merges until there is something to do; every lane has a row or is finished.
    *
-   * @throws {ClorthoError} `CLORTHO_CORRUPT` if rows are out of order, or neither puts nor deletes; `CLORTHO_INVALID` if a lane was never given a block.
+   * @throws {ClorthoError} `CLORTHO_CORRUPT` if rows are out of order, or operands where none may be; `CLORTHO_INVALID` if a lane was never given a block.
    */
   run(): number {
     if (this.#unfed !== 0)

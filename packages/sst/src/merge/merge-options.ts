@@ -1,6 +1,7 @@
 /** What a merge of blocks is told: where rows go, and which versions stay. Times are in the unit of the timestamps. */
 import { ClorthoError } from '@clortho/base';
 import { ENCODED_BLOCK_BYTES_MAX } from '../assembly/block-workshop.ts';
+import { RangeDeleteIndex } from '../reader/range-delete-index.ts';
 
 /** The most inputs of a merge: each may need room for the largest block there is. */
 export const LANES_MAX = 16;
@@ -17,14 +18,16 @@ export interface BlockMergeOptions {
   readonly blockBytes: number;
   readonly codec: 'none' | 'lz4';
   /**
-   * - `delta`: rows stay as they are, in stream 0; the newest of a key always does.
-   * - `base`: deletes vanish. The newest version goes to stream 0; the others end where the next began, and go to the stream of that window.
+   * - `delta`: rows stay as they are, in stream 0; the newest of a key always does. With a `horizon` of `-Infinity` all do, and may be operands.
+   * - `base`: deletes vanish. A version that nothing ends goes to stream 0; the others get their ends, and go to the streams of those windows.
    * - `history`: rows have ended, and go to the streams of their windows as they are.
    */
   readonly into: (typeof TARGETS)[number];
   /** Versions are needed if they are visible after `horizon` or at one of `pins`. */
   readonly horizon: number;
   readonly pins: readonly number[];
+  /** They end the versions below them, but not into history. They are in no block: whoever writes delta adds them to its files. */
+  readonly rangeDeletes?: RangeDeleteIndex | undefined;
   /** So many of the newest puts of a key are needed, whatever their times. Default: none. */
   readonly versions?: number | undefined;
   /** A version is visible for so long at most, a positive integer. Default: until it ends. */
@@ -39,7 +42,7 @@ export interface BlockMergeOptions {
 
 /** Throws `CLORTHO_INVALID` for an option out of bounds. */
 export function checkMergeOptions(options: BlockMergeOptions): void {
-  const { lanes, blockBytes, codec, into, horizon, pins } = options;
+  const { lanes, blockBytes, codec, into, horizon, pins, rangeDeletes } = options;
   const { versions = 0, ttl = 1, newestHorizon = 0, timestampMin = 0, windows = [0] } = options;
   check(isUpTo(lanes, LANES_MAX), `1 to ${LANES_MAX} lanes`, `lanes=${lanes}`);
   check(isUpTo(blockBytes, ENCODED_BLOCK_BYTES_MAX), 'blocks of 1 byte to 1 MiB', `blockBytes=${blockBytes}`);
@@ -47,6 +50,7 @@ export function checkMergeOptions(options: BlockMergeOptions): void {
   check(TARGETS.includes(into), 'delta, base or history', `into=${into}`);
   check(isNumber(horizon), 'a time', `horizon=${horizon}`);
   check(Array.isArray(pins) && pins.every(isNumber), 'an array of times', 'pins');
+  check(rangeDeletes === undefined || rangeDeletes instanceof RangeDeleteIndex, 'an index', 'rangeDeletes');
   check(isNumber(versions) && versions >= 0, 'a count', `versions=${versions}`);
   check(isUpTo(ttl, Number.MAX_VALUE), 'a positive integer', `ttl=${ttl}`);
   check(isNumber(newestHorizon), 'a time', `newestHorizon=${newestHorizon}`);

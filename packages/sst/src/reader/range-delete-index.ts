@@ -37,14 +37,16 @@ export type RangeDeletes = Pick<
 
 /** An immutable set of range deletes. Look-ups in ascending key order are the fastest. */
 export class RangeDeleteIndex {
-  readonly #bounds: readonly Uint8Array[];
-  readonly #nodes: readonly (number[] | undefined)[];
+  /** The distinct starts and ends, ascending; views. */
+  readonly bounds: readonly Uint8Array[];
+  /** The timestamps at each node of the tree. The root is node 1, and the second half are the fragments. */
+  readonly nodes: readonly (readonly number[] | undefined)[];
   /** Where the last look-up ended: a scan asks for neighbours. */
   #last = 0;
 
   private constructor(bounds: readonly Uint8Array[], nodes: readonly (number[] | undefined)[]) {
-    this.#bounds = bounds;
-    this.#nodes = nodes;
+    this.bounds = bounds;
+    this.nodes = nodes;
   }
 
   /** Returns the index over `rangeDeletes`, in any order; `undefined` if there are none, or only empty ones. */
@@ -81,7 +83,7 @@ export class RangeDeleteIndex {
 
   /** Returns the fragment that holds the key `keyBytes[keyStart, keyEnd)`, or {@link NO_FRAGMENT}. */
   locate(keyBytes: Uint8Array, keyStart: number, keyEnd: number): number {
-    const bounds = this.#bounds;
+    const { bounds } = this;
     const last = this.#last;
     for (let fragment = last; fragment < last + 2 && fragment + 1 < bounds.length; fragment += 1) {
       if (!isAtOrBelow(bounds[fragment] as Uint8Array, keyBytes, keyStart, keyEnd)) break;
@@ -99,8 +101,8 @@ export class RangeDeleteIndex {
   newestAt(fragment: number, asOf: number): number {
     let newest = NO_RANGE_DELETE;
     if (fragment === NO_FRAGMENT) return newest;
-    for (let node = fragment + this.#nodes.length / 2; node >= 1; node >>= 1) {
-      const timestamps = this.#nodes[node];
+    for (let node = fragment + this.nodes.length / 2; node >= 1; node >>= 1) {
+      const timestamps = this.nodes[node];
       if (timestamps === undefined) continue;
       const above = firstAbove(timestamps, asOf);
       if (above > 0) newest = Math.max(newest, timestamps[above - 1] as number);
@@ -112,8 +114,8 @@ export class RangeDeleteIndex {
   oldestAfter(fragment: number, after: number): number {
     let oldest = NEVER;
     if (fragment === NO_FRAGMENT) return oldest;
-    for (let node = fragment + this.#nodes.length / 2; node >= 1; node >>= 1) {
-      const timestamps = this.#nodes[node];
+    for (let node = fragment + this.nodes.length / 2; node >= 1; node >>= 1) {
+      const timestamps = this.nodes[node];
       if (timestamps === undefined) continue;
       const above = firstAbove(timestamps, after);
       if (above < timestamps.length) oldest = Math.min(oldest, timestamps[above] as number);
@@ -128,7 +130,7 @@ export class RangeDeleteIndex {
 
   /** Returns the first start or end above the key `keyBytes[keyStart, keyEnd)`, a view: up to there, keys are covered as that one is. */
   boundAbove(keyBytes: Uint8Array, keyStart: number, keyEnd: number): Uint8Array | undefined {
-    return this.#bounds[lastAtOrBelow(this.#bounds, keyBytes, keyStart, keyEnd) + 1];
+    return this.bounds[lastAtOrBelow(this.bounds, keyBytes, keyStart, keyEnd) + 1];
   }
 
   /**
@@ -141,7 +143,7 @@ export class RangeDeleteIndex {
 
   /** As {@link RangeDeleteIndex.coverFrom}, backwards from the keys right below `bound`. */
   coverBelow(bound: Uint8Array, after: number, asOf: number): RangeDelete | undefined {
-    const bounds = this.#bounds;
+    const { bounds } = this;
     const last = lastAtOrBelow(bounds, bound, 0, bound.length);
     const first = last >= 0 && equalBytes(bounds[last] as Uint8Array, bound) ? last - 1 : last;
     return first >= 0 && first + 1 < bounds.length ? this.#cover(first, -1, after, asOf) : undefined;
@@ -152,13 +154,13 @@ export class RangeDeleteIndex {
     if (timestamp <= after) return undefined;
     let last = first;
     for (let next = first + direction; Math.abs(next - first) < COVER_FRAGMENTS_MAX; next += direction) {
-      const newest = next >= 0 && next + 1 < this.#bounds.length ? this.newestAt(next, asOf) : after;
+      const newest = next >= 0 && next + 1 < this.bounds.length ? this.newestAt(next, asOf) : after;
       if (newest <= after) break;
       timestamp = Math.min(timestamp, newest);
       last = next;
     }
-    const start = this.#bounds[Math.min(first, last)] as Uint8Array;
-    return { start, end: this.#bounds[Math.max(first, last) + 1] as Uint8Array, timestamp };
+    const start = this.bounds[Math.min(first, last)] as Uint8Array;
+    return { start, end: this.bounds[Math.max(first, last) + 1] as Uint8Array, timestamp };
   }
 }
 

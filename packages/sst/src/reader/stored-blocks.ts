@@ -115,10 +115,11 @@ export class StoredBlocks {
     return firstKeys.keyBytes.subarray(keyStartAt(firstKeys, entry), keyStartAt(firstKeys, entry + 1));
   }
 
-  /** Loads what {@link next} waits for. */
+  /** Loads what {@link next} waits for, if anything. */
   async load(signal?: AbortSignal): Promise<void> {
     throwIfAborted(signal);
     const first = this.#ordinal + 1;
+    if (first >= this.#endBlock) return;
     const stretch = this.#next ?? this.#ask(first, signal);
     this.#next = undefined;
     this.#bytes = await stretch.bytes;

@@ -8,6 +8,7 @@ import {
   BLOCK,
   BLOCKED,
   BlockMerge,
+  type BlockMergeOptions,
   END,
   encodeSst,
   MERGE,
@@ -24,7 +25,12 @@ const SEED = 21;
 const CASES = 4000;
 
 /** Returns the file that a merge makes of one input; of several versions of a key, all stay. */
-async function mergedAlone(sst: Sst, blockBytes: number, timestamps?: 'absent'): Promise<Uint8Array> {
+async function mergedAlone(
+  sst: Sst,
+  blockBytes: number,
+  timestamps?: 'absent',
+  options?: Partial<BlockMergeOptions>,
+): Promise<Uint8Array> {
   const merge = BlockMerge.begin({
     lanes: 1,
     blockBytes,
@@ -32,6 +38,7 @@ async function mergedAlone(sst: Sst, blockBytes: number, timestamps?: 'absent'):
     into: 'delta',
     horizon: Number.NEGATIVE_INFINITY,
     pins: [],
+    ...options,
   });
   if (merge === undefined) expect.fail('this runtime has WebAssembly');
   const writer = new SstWriter({ blockBytes, timestamps });
@@ -86,10 +93,9 @@ it('a damaged or hostile file is merged as it is read, or refused', { timeout: 1
     const open = (): Sst => Sst.openBytes(bytes, { timestamp, ignoreFilter: true });
     const rows = await outcomeOf(async () => rowsOf(open()));
     const file = await outcomeOf(() => mergedAlone(open(), 300));
-    const isPlain = typeof rows === 'string' || rows.every(({ kind }) => kind !== MERGE);
     if (typeof file === 'string') {
       refused += 1;
-      if (isPlain) expect([number, typeof rows]).toEqual([number, 'string']);
+      expect([number, typeof rows]).toEqual([number, 'string']);
       continue;
     }
     merged += 1;
@@ -162,6 +168,12 @@ it('values that claim to come to 2^32 bytes are refused, not taken from the memo
   expect(await outcomeOf(() => mergedAlone(sst, 32 * 1024))).toBe('CLORTHO_CORRUPT');
 });
 
+it('a file without rows has no stored blocks to load', async () => {
+  const blocks = Sst.openBytes(encodeSst([]).bytes).storedBlocks({ readAheadBytes: 100 });
+  await blocks.load();
+  expect(blocks.next()).toBe(END);
+});
+
 describe('what a merge of blocks refuses', () => {
   const options = { lanes: 1, blockBytes: 100, codec: 'lz4', into: 'delta', horizon: 0, pins: [] } as const;
   const invalid = expect.objectContaining({ code: 'CLORTHO_INVALID' });
@@ -176,6 +188,7 @@ describe('what a merge of blocks refuses', () => {
     { horizon: undefined },
     { pins: [Number.NaN] },
     { into: 'current' },
+    { rangeDeletes: [] },
     { versions: -1 },
     { ttl: 0 },
     { ttl: 1.5 },
@@ -187,6 +200,18 @@ describe('what a merge of blocks refuses', () => {
   ])('%o', (wrong) => {
     expect(() => BlockMerge.begin({ ...options, ...wrong })).toThrow(invalid);
   });
+
+  it.each([{ horizon: 0 }, { into: 'base' }, { into: 'history' }] as const)(
+    'operands with %o',
+    async (changed) => {
+      const { bytes } = encodeSst([
+        { key: Uint8Array.of(1), timestamp: 5, kind: MERGE, value: Uint8Array.of(2) },
+      ]);
+      expect(await outcomeOf(() => mergedAlone(Sst.openBytes(bytes), 100, undefined, changed))).toBe(
+        'CLORTHO_CORRUPT',
+      );
+    },
+  );
 
   it('to run before its lanes have anything', () => {
     const merge = BlockMerge.begin(options) as BlockMerge;

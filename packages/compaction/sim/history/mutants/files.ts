@@ -84,6 +84,11 @@ export const FILE_MUTANTS: readonly Mutant[] = [
     edits: [{ file: OUTPUTS, find: 'this.#isBase ? AT_THE_END : undefined', replace: 'undefined' }],
   },
   {
+    name: 'a merge of blocks crosses files of Current that are no inputs',
+    rule: OVERLAP,
+    edits: [{ file: 'src/merge/plain-steps.js', find: 'merge.endFileAt(fence);', replace: 'return;' }],
+  },
+  {
     name: 'a fence is forgotten once it was asked for',
     rule: OVERLAP,
     edits: [

@@ -198,6 +198,21 @@ export const VERSION_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
+    name: 'a merge of blocks ignores range deletes',
+    rule: ROWS,
+    edits: [{ file: BLOCKS, find: 'rangeDeletes: rules.rangeDeletes,', replace: '' }],
+  },
+  {
+    name: 'a merge of blocks drops expired rows although an operand may still come',
+    rule: EXPIRY,
+    edits: [{ file: BLOCKS, find: 'rules.takesOperands', replace: 'false' }],
+  },
+  {
+    name: 'a merge of blocks keeps no versions by their number',
+    rule: TIMES,
+    edits: [{ file: BLOCKS, find: 'ttl: rules.ttlMicros,', replace: 'ttl: rules.ttlMicros, versions: 0,' }],
+  },
+  {
     name: 'pins are ignored',
     rule: TIMES,
     edits: [{ file: READABLE, find: 'pin >= start && pin < end', replace: 'false' }],
