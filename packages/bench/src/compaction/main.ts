@@ -6,6 +6,7 @@
 import { runBench } from '../report/run-bench.ts';
 import { loopDelay } from './loop-delay.ts';
 import { mergeRate } from './merge-rate.ts';
+import { overwrites } from './overwrites.ts';
 
 await runBench({
   name: 'compaction',
@@ -17,6 +18,8 @@ await runBench({
     const plain = await mergeRate(rows, 'none', ['base', 'delta'], sizes.rounds, progress);
     progress.begin('merging with LZ4');
     const lz4 = await mergeRate(rows, 'lz4', ['base', 'delta'], sizes.rounds, progress);
+    progress.begin('compacting what was written again');
+    const again = await overwrites(rows, sizes.rounds, progress);
     progress.begin('a store that compacts beside its host');
     const loop = await loopDelay(rows);
     return {
@@ -35,6 +38,7 @@ await runBench({
       sections: [
         { title: 'Four runs, no codec', figures: plain },
         { title: 'Four runs, LZ4 in and out', figures: lz4 },
+        { title: 'The time of `compact()` for a row, and times that of new keys', figures: again },
         { title: 'The event loop of the host', figures: loop },
       ],
     };

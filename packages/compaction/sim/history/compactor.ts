@@ -152,7 +152,7 @@ export class Compactor {
       ttlMicros: ttl,
       targetFileBytes: fileBytes[this.#merges++ % 2],
       // The default filter; but no job that names one goes by blocks.
-      writer: { codec: 'none', filter: isByRows ? { family: 'split-block-bloom' } : undefined },
+      writer: { codec: 'none', filter: isByRows ? ({ family: 'split-block-bloom' } as const) : undefined },
     } as const;
     const emit: Parameters<typeof executeMerge>[1]['emit'] = async ({ file, chunks }) => {
       outputs.push(this.#objects.output(file, chunks));
