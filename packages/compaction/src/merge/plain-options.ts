@@ -33,7 +33,7 @@ export function plainOptionsOf(
     blockBytes,
     codec,
     into: plan.output,
-    horizon: isCopy(plan) ? Number.NEGATIVE_INFINITY : horizon,
+    horizon: isCopy(job) ? Number.NEGATIVE_INFINITY : horizon,
     pins,
     versions,
     rangeDeletes: rules.rangeDeletes,
@@ -44,10 +44,11 @@ export function plainOptionsOf(
   };
 }
 
-function isPlain({ plan, filter, ttlMicros = 1, collectors = [], writer }: MergeJob): boolean {
+function isPlain(job: MergeJob): boolean {
+  const { plan, filter, ttlMicros = 1, collectors = [], writer } = job;
   return (
     plan.inputs.every((file) => isPlainFile(file, plan)) &&
-    (isCopy(plan) || plan.inputs.every(({ merges }) => merges === 0)) &&
+    (isCopy(job) || plan.inputs.every(({ merges }) => merges === 0)) &&
     Number.isInteger(ttlMicros) &&
     ttlMicros > 0 &&
     filter === undefined &&
@@ -56,9 +57,15 @@ function isPlain({ plan, filter, ttlMicros = 1, collectors = [], writer }: Merge
   );
 }
 
-/** Tells whether a merge within delta has nothing to drop or to fold, as all that it reads is within the readable times. */
-function isCopy({ output, inputs, readable }: MergePlan): boolean {
-  return output === 'delta' && inputs.every(({ minTimestamp }) => minTimestamp >= readable.horizon);
+/**
+ * Tells whether a merge within delta has nothing to drop or to fold, as all that it reads is within the readable times. An operand above what has
+ * expired, or was deleted by a range, has to become a put: reads would go on through all that lie below it.
+ */
+function isCopy({ plan: { output, inputs, readable }, ttlMicros }: MergeJob): boolean {
+  if (output !== 'delta' || ttlMicros !== undefined) return false;
+  return inputs.every(
+    ({ minTimestamp, rangeDeletes }) => rangeDeletes === 0 && minTimestamp >= readable.horizon,
+  );
 }
 
 /** Tells whether no row of a file has ended; for History, whether it has no deletes. */

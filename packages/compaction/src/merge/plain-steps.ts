@@ -4,7 +4,7 @@
  *     chain of files ──▶ stored blocks ──▶ BlockMerge ──▶ stored blocks ──▶ outputs
  *
  * Invariants:
- * - The outputs have the rows that {@link RowSteps} would give them; but an operand that rests on nothing stays one, over what shows that.
+ * - The outputs have the rows that {@link RowSteps} would give them; but an operand right above a delete stays one.
  */
 import { allEnded, copyBytes, EMPTY_BYTES, invariant } from '@clortho/base';
 import {
@@ -28,8 +28,9 @@ import { boundsWithin } from './open-inputs.ts';
 import type { OutputStream } from './output-stream.ts';
 import { plainOptionsOf } from './plain-options.ts';
 
-/** The clock is read once per so many stops, of which most are blocks. */
+/** The clock is read once per so many stops, of which most are blocks, or bytes of these. */
 const STOPS_PER_LOOK = 16;
+const BYTES_PER_LOOK = 512 * 1024;
 
 /** See the module. */
 export class PlainSteps implements MergeSteps {
@@ -74,12 +75,15 @@ export class PlainSteps implements MergeSteps {
   advance(): 'rows' | 'blocked' | MergeOutput {
     const merge = this.#merge;
     if (this.#waiting.length > 0) return 'blocked';
-    for (let stops = 0; stops < STOPS_PER_LOOK; stops += 1) {
+    for (let stops = 0, bytes = 0; stops < STOPS_PER_LOOK && bytes < BYTES_PER_LOOK; stops += 1) {
       const stop = merge.run();
       if (stop === BLOCK) {
-        if (this.#stream().appendBlock(merge.block)) merge.endFile();
+        const { block } = merge;
+        bytes += block.rawBytes;
+        if (this.#stream().appendBlock(block)) merge.endFile();
       } else if (stop === NEEDS) {
         if (!this.#feed(merge.lane)) return 'blocked';
+        bytes += this.#lane(merge.lane).blocks?.rawBytes ?? 0;
       } else if (stop === KEY) {
         const output = this.#nextFile();
         if (output !== undefined) return output;

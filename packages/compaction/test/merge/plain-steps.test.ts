@@ -1,4 +1,4 @@
-import { compareBytes, concatBytes, freeMemory, keySuccessor } from '@clortho/base';
+import { compareBytes, concatBytes, freeMemory, keySuccessor, systemClock } from '@clortho/base';
 import {
   BlockMerge,
   DELETE,
@@ -14,6 +14,7 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
   type CompactionFile,
+  type ExecuteOptions,
   executeMerge,
   type MergeIo,
   type MergeJob,
@@ -34,7 +35,7 @@ interface Case {
   readonly inputCodec: 'none' | 'lz4' | 'deflate';
   readonly output: MergePlan['output'];
   readonly plan: Pick<MergePlan, 'fences' | 'forgetUpTo' | 'archivedUpTo' | 'upper' | 'windowMicros'>;
-  readonly job: Pick<MergeJob, 'ttlMicros' | 'takesOperands' | 'operator'>;
+  readonly job: Omit<MergeJob, 'plan'>;
   readonly versions: number;
   readonly horizon: number;
   readonly pins: readonly number[];
@@ -179,7 +180,7 @@ function inputsOf({
   return [files.filter(({ lower, upper }) => compareBytes(lower, upper as Uint8Array) < 0), bytes];
 }
 
-async function merged(given: Case, isPlain: boolean): Promise<MergeOutput[]> {
+async function merged(given: Case, isPlain: boolean, options?: ExecuteOptions): Promise<MergeOutput[]> {
   const [inputs, bytes] = inputsOf(given);
   const plan: MergePlan = {
     kind: 'merge',
@@ -204,7 +205,7 @@ async function merged(given: Case, isPlain: boolean): Promise<MergeOutput[]> {
   };
   const { blockBytes, codec, targetFileBytes } = given;
   const writer = { blockBytes, codec, filter: isPlain ? undefined : FILTER };
-  await executeMerge({ ...given.job, plan, targetFileBytes, writer, readAheadBytes: 500 }, io);
+  await executeMerge({ plan, targetFileBytes, writer, readAheadBytes: 500, ...given.job }, io, options);
   return outputs;
 }
 
@@ -285,6 +286,35 @@ it.each([
   expect(rowsOf(sst.cursor()).map(({ value }) => [...value])).toEqual(values);
   expect(output?.file.merges).toBe(values.length);
   expect(begin).toHaveBeenCalledTimes(values.length === rows.length ? 1 : 0);
+});
+
+it.each<Partial<Case>>([
+  { job: { ttlMicros: 1 } },
+  { rangeDeletes: [{ start: KEY, end: keySuccessor(KEY), timestamp: 1002 }] },
+])('an operand above what has ended becomes a put, at which reads stop: %#', async (ending) => {
+  const rows = [1003, 1001].map((timestamp): Row => ({ key: KEY, timestamp, kind: MERGE, value: KEY }));
+  const outputs = await merged({ ...ONE_RUN, ...ending, runs: [rows], output: 'delta', horizon: 0 }, true);
+  expect(rowsIn(outputs)).toMatchObject([{ kind: PUT }, { kind: MERGE }]);
+});
+
+it('the thread may be released after every large block, be it read or written', async () => {
+  const value = new Uint8Array(2 ** 19);
+  const rows = Array.from(
+    { length: 8 },
+    (_, at): Row => ({ key: KEY, timestamp: 1009 - at, kind: PUT, value }),
+  );
+  const [sleep, targetFileBytes] = [vi.fn(async () => undefined), 2 ** 30];
+  const given: Case = {
+    ...ONE_RUN,
+    runs: [rows],
+    output: 'delta',
+    inputCodec: 'lz4',
+    horizon: 0,
+    targetFileBytes,
+    job: { readAheadBytes: 2 ** 20 },
+  };
+  await merged(given, true, { clock: { ...systemClock, sleep }, sliceMs: 0 });
+  expect(sleep.mock.calls.length).toBeGreaterThanOrEqual(2 * rows.length);
 });
 
 it.each([64, 65])('versions that end in %i windows go to as many files', async (windows) => {
