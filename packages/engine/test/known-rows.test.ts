@@ -90,6 +90,37 @@ describe('what is known of rows', () => {
     await store.close();
   });
 
+  it.each(['its own', 'another'])(
+    'outlasts range deletes of other keys, and earlier ones, by %s handle',
+    async (by) => {
+      const options = { ...quiet, ...newBackends() };
+      await using store = await open('memory:', options);
+      await using other = await open('memory:', options);
+      const deleteBeside = async (start: string, end: string, timestamp: number): Promise<void> => {
+        const around = ['a', 'z'].map((key) => ({ type: 'put' as const, key, value: '' }));
+        const { token } = await (by === 'another' ? other : store).write(
+          [...around, { type: 'deleteRange', start, end }],
+          {
+            timestamp,
+          },
+        );
+        await store.get('a', { atLeast: token });
+      };
+      await store.write(
+        [
+          { type: 'deleteRange', start: 'j', end: 'l' },
+          { type: 'put', key: 'k', value: 'v' },
+        ],
+        { timestamp: 1 },
+      );
+      expect(text(await store.get('k'))).toBe('v');
+      await deleteBeside('b', 'k', 2);
+      expect(await hitsWhile(store, () => store.get('k'))).toBe(1);
+      await deleteBeside('k', 'l', 3);
+      expect(await store.get('k')).toBeUndefined();
+    },
+  );
+
   it('ends with a put, a delete, a range delete and an operand', async () => {
     const store = await open('memory:', { ...quiet, families: { merged: { merge: 'append' } } });
     const family = store.family('merged');

@@ -1,6 +1,6 @@
 /** The state of a stream: the same scattered keys are read step after step, while others are written. Counted in reads of files. */
 import { randomBelow, seededRandom } from '@clortho/base';
-import { type FamilyOptions, type OpenOptions, open } from '@clortho/engine';
+import { type FamilyOptions, type OpenOptions, type Operation, open } from '@clortho/engine';
 import { memoryObjectStore } from '@clortho/object-store';
 import { memoryRegisterStore } from '@clortho/registers';
 import { checkValue, keyOfNumber, valueOfNumber } from '../peers/run/dataset.ts';
@@ -20,11 +20,17 @@ interface Way {
   readonly family?: FamilyOptions;
   readonly isTransaction?: boolean;
   readonly isFollower?: boolean;
+  /** What every commit has beside its rows. */
+  readonly beside?: readonly Operation[];
 }
 
 const WAYS: readonly Way[] = [
   { name: 'reads of files for a key, those of merges included' },
   { name: '… with a time to live', family: { ttlMs: 86_400_000 } },
+  {
+    name: '… with a range delete of other keys in each commit',
+    beside: [{ type: 'deleteRange', start: 'timer/', end: 'timer0' }],
+  },
   { name: '… in transactions', isTransaction: true },
   { name: '… where another handle writes and merges', isFollower: true },
 ];
@@ -43,7 +49,7 @@ export async function streamState(rows: number, seed: number): Promise<Section> 
 }
 
 async function readsOf(
-  { family = {}, isTransaction, isFollower }: Way,
+  { family = {}, isTransaction, isFollower, beside = [] }: Way,
   rows: number,
   seed: number,
 ): Promise<number> {
@@ -66,13 +72,14 @@ async function readsOf(
   let before = 0;
   for (let step = -STEPS; step < STEPS; step += 1) {
     if (step === 0) before = (await store.stats()).objects.gets;
-    const { token } = await (other ?? store).write(
-      some(STEP_SHARE, rows).map((row) => ({
+    const puts = some(STEP_SHARE, rows).map(
+      (row): Operation => ({
         type: 'put',
         key: keyOfNumber(row, 'bytes'),
         value: valueOfNumber(row, random),
-      })),
+      }),
     );
+    const { token } = await (other ?? store).write([...puts, ...beside]);
     const numbers = some(STEP_SHARE, state.length).map((at) => state[at] as number);
     const keys = numbers.map((number) => keyOfNumber(number, 'bytes'));
     const values = isTransaction

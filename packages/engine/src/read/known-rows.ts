@@ -25,6 +25,7 @@ import { MissCosts } from '../view/miss-costs.ts';
 import type { Tables } from '../view/tables.ts';
 import { holdsKey } from './file-bounds.ts';
 import { Lineages } from './lineages.ts';
+import { deletedUpTo } from './range-deletes.ts';
 import { hasExpired, type ReadTime } from './read-time.ts';
 import { RecentKeys } from './recent-keys.ts';
 import { RowShares } from './row-shares.ts';
@@ -251,14 +252,15 @@ export class KnownRows implements RowShareholder {
     const { mark, until } = rows;
     if (mark === FOLLOWED && until >= this.lineages.commitsOf(files).toldFrom) return true;
     if (until < this.lineages.mergedUpTo(files, key)) return false;
+    let mayBeDeleted = false;
     for (let at = 0; at < files.delta.length; at += 1) {
       const file = files.delta[at] as FileEntry;
       if (file.maxTimestamp <= until || !holdsKey(file, key)) continue;
-      if (file.rangeDeletes > 0) return false;
+      mayBeDeleted ||= file.rangeDeletes > 0;
       if (at >= passed && this.#tables.get(file)?.mayContain(hash.low | 0, hash.high | 0) !== false)
         return false;
     }
-    return true;
+    return !mayBeDeleted || deletedUpTo(this.#tables, files.delta, key) <= until;
   }
 
   /** Tells whether we know of no commit on the family of `files` after a time. */

@@ -3,7 +3,7 @@
  *
  *     delta runs, newest first  ->  current         the first row of the key decides
  *
- * No versions are gathered and no cursor is moved; the row is left where it lies. Whatever needs more (an operand, a range delete, a
+ * No versions are gathered and no cursor is moved; the row is left where it lies. Whatever needs more (an operand, a range delete over the key, a
  * file or a block that has to be loaded) is left to `lookup.ts`. Right after a merge its inputs may still answer (`view/stand-ins.ts`).
  *
  * Invariants:
@@ -11,12 +11,13 @@
  */
 import type { Hash64 } from '@clortho/base';
 import type { CompactionFile } from '@clortho/compaction';
-import { BLOCKED, END, FoundRow, NEVER, PUT, ROW, type Sst, type Step } from '@clortho/sst';
+import type { FamilyFiles } from '@clortho/manifest';
+import { BLOCKED, END, FoundRow, NEVER, NO_RANGE_DELETE, PUT, ROW, type Sst, type Step } from '@clortho/sst';
 import { isWorthIndexing } from '../view/hash-index.ts';
-import type { LookupFiles } from '../view/stand-ins.ts';
 import type { Tables } from '../view/tables.ts';
 import { fencesOf } from './fences.ts';
 import { holdsKey, isFromLower, spans } from './file-bounds.ts';
+import { deletedUpTo } from './range-deletes.ts';
 
 /** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
 const FOUND_IN_A_ROW = 8;
@@ -38,6 +39,8 @@ export class PlainLookup {
   #delta: readonly CompactionFile[] = [];
   #oldest: number = NEVER;
   #judgedUpTo: number = NEVER;
+  /** Whether a file on the way has range deletes around the key. */
+  #mayBeDeleted = false;
 
   /** Looks into the files that are open in `tables`. */
   constructor(tables: Tables) {
@@ -49,14 +52,16 @@ export class PlainLookup {
    * above `writtenUpTo` nobody has written it. A row up to `judgedUpTo` is wanted with its timestamp, which the index does not have.
    */
   find(
-    { delta, current }: LookupFiles,
+    { delta, current }: Pick<FamilyFiles, 'delta' | 'current'>,
     key: Uint8Array,
     hash: Hash64,
     writtenUpTo: number,
     judgedUpTo: number,
   ): Outcome {
     this.#judgedUpTo = judgedUpTo;
+    this.#mayBeDeleted = false;
     let step = writtenUpTo < this.#oldestOf(delta) ? END : this.#findInDelta(delta, key, hash, writtenUpTo);
+    if (this.#mayBeDeleted && deletedUpTo(this.#tables, delta, key) !== NO_RANGE_DELETE) return BLOCKED;
     if (step === END) step = this.#findInCurrent(current, key, hash);
     return step === ROW && this.found.kind !== PUT ? END : step;
   }
@@ -86,7 +91,7 @@ export class PlainLookup {
       const file = delta[at] as CompactionFile;
       // Another file of the run that has the row may have a range delete over it; those of older runs cannot.
       if (step !== END && file.run !== (delta[at - 1] as CompactionFile).run) break;
-      if (file.rangeDeletes > 0 && holdsKey(file, key)) return BLOCKED;
+      if (file.rangeDeletes > 0 && holdsKey(file, key)) this.#mayBeDeleted = true;
       if (step === END && file.minTimestamp <= writtenUpTo && holdsKey(file, key))
         step = this.#findIn(file, key, hash, false);
     }
@@ -122,6 +127,8 @@ export class PlainLookup {
   #findInStandIns(file: CompactionFile, sst: Sst, key: Uint8Array, hash: Hash64): Outcome {
     const inputs = this.#tables.standIns.of(file.id);
     if (inputs === undefined || !spans(sst, key)) return BLOCKED;
+    // Their range deletes may be in no view any more.
+    for (const input of inputs.delta) if (input.rangeDeletes > 0 && holdsKey(input, key)) return BLOCKED;
     const step = this.#findInDelta(inputs.delta, key, hash, NEVER);
     return step === END ? this.#findInCurrent(inputs.current, key, hash) : step;
   }

@@ -59,6 +59,15 @@ export class RangeDeleteUnion implements RangeDeletes {
     return first;
   }
 
+  boundBelow(keyBytes: Uint8Array, keyStart: number, keyEnd: number): Uint8Array | undefined {
+    let last: Uint8Array | undefined;
+    for (const index of this.#indexes) {
+      const bound = index.boundBelow(keyBytes, keyStart, keyEnd);
+      if (bound !== undefined && (last === undefined || compareBytes(bound, last) > 0)) last = bound;
+    }
+    return last;
+  }
+
   coverFrom(key: Uint8Array, direction: 1 | -1, after: number, asOf: number): RangeDelete | undefined {
     let cover = this.#furthest(direction, (index) => index.coverFrom(key, direction, after, asOf));
     for (let pieces = 1; cover !== undefined && pieces < COVER_PIECES_MAX; pieces += 1) {

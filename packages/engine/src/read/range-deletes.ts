@@ -12,7 +12,15 @@
 import { allSteps, Flight, type Steps } from '@clortho/base';
 import { clipRangeDeletes } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
-import { BLOCKED, type RangeDelete, RangeDeleteIndex, type RangeDeletes, type Sst } from '@clortho/sst';
+import {
+  BLOCKED,
+  NEVER,
+  NO_RANGE_DELETE,
+  type RangeDelete,
+  RangeDeleteIndex,
+  type RangeDeletes,
+  type Sst,
+} from '@clortho/sst';
 import { Pace } from '../pace.ts';
 import type { Tables } from '../view/tables.ts';
 import { RangeDeleteUnion } from './range-delete-union.ts';
@@ -52,6 +60,13 @@ export function rangeDeletesOf(
     group.index = allSteps(indexOf(group, opened));
   }
   return noted(delta, all);
+}
+
+/** Returns the timestamp of the newest range delete over a key, or `NO_RANGE_DELETE`; `NEVER` if memory cannot tell. */
+export function deletedUpTo(tables: Tables, delta: readonly FileEntry[], key: Uint8Array): number {
+  const rangeDeletes = rangeDeletesOf(tables, delta);
+  if (rangeDeletes === BLOCKED) return NEVER;
+  return rangeDeletes?.newestAt(rangeDeletes.locate(key, 0, key.length), NEVER) ?? NO_RANGE_DELETE;
 }
 
 /** As {@link rangeDeletesOf}, doing what that is blocked on: once, for all who ask meanwhile. `signal` ends the wait, not the work. */

@@ -47,9 +47,9 @@ export class ScanLeg {
   readonly #reverse: boolean;
   /** The only source, if there is one. */
   readonly #only: BlockCursor | undefined;
-  /** The puts that are being taken have timestamps above this one, and keys below that. */
+  /** The puts that are being taken have timestamps above this one, and keys short of that. */
   #above = 0;
-  #below: Uint8Array | undefined;
+  #bound: Uint8Array | undefined;
   /** What stretches have gained lately, in rows, and for how many more keys none is looked for. */
   #credit = CREDIT_ROWS_MAX;
   #pause = 0;
@@ -65,7 +65,7 @@ export class ScanLeg {
     this.#time = range.target.time;
     this.#reverse = range.reverse;
     this.#above = floor;
-    this.#below = interval.end;
+    this.#bound = range.reverse ? interval.start : interval.end;
     const { inputs } = this.sources;
     const { start, end } = interval;
     this.#only = inputs.length === 1 ? inputs[0] : undefined;
@@ -90,9 +90,8 @@ export class ScanLeg {
    */
   takePuts(into: GatheredRows, rules: VersionRules, rowsMax: number, bytesMax: number): number {
     if (this.step !== ROW || rules.filter !== undefined) return 0;
-    if (this.#reverse && rules.rangeDeletes !== undefined) return 0;
-    if (rules.rangeDeletes !== undefined || rules.ttlMicros !== undefined) this.#narrow(rules);
-    if (this.#reverse) this.#takeBack(into, rowsMax, bytesMax);
+    if (!this.#reverse) this.#narrow(rules);
+    if (this.#reverse) this.#takeBack(into, rules, rowsMax, bytesMax);
     else if (this.#only !== undefined) this.#takeOfOne(this.#only, into, rowsMax, bytesMax);
     else return this.#takeOfMany(this.cursor as MergingCursor<BlockCursor>, into, rowsMax, bytesMax);
     return 0;
@@ -106,14 +105,20 @@ export class ScanLeg {
   /** Finds which puts have neither expired nor been deleted, up to where the next range delete begins or ends. */
   #narrow(rules: VersionRules): void {
     const { rangeDeletes } = rules;
+    if (rangeDeletes === undefined && rules.ttlMicros === undefined) return;
     this.#above = Math.max(this.floor, expiredUpTo(rules, this.#time));
     if (rangeDeletes === undefined) return;
     const { keyBytes, keyStart, keyEnd } = this.cursor;
     const fragment = rangeDeletes.locate(keyBytes, keyStart, keyEnd);
     this.#above = Math.max(this.#above, rangeDeletes.newestAt(fragment, this.#time.asOf) - 1);
-    const bound = rangeDeletes.boundAbove(keyBytes, keyStart, keyEnd);
-    const { end } = this.interval;
-    this.#below = bound === undefined || (end !== undefined && compareBytes(end, bound) < 0) ? end : bound;
+    const { start, end } = this.interval;
+    if (this.#reverse) {
+      const bound = rangeDeletes.boundBelow(keyBytes, keyStart, keyEnd);
+      this.#bound = bound === undefined || compareBytes(start, bound) > 0 ? start : bound;
+    } else {
+      const bound = rangeDeletes.boundAbove(keyBytes, keyStart, keyEnd);
+      this.#bound = bound === undefined || (end !== undefined && compareBytes(end, bound) < 0) ? end : bound;
+    }
   }
 
   /** The last row of a block is taken of Current only: elsewhere the next block may begin with an older version of it. */
@@ -150,7 +155,7 @@ export class ScanLeg {
       if (to > from) {
         into.addRows(block, from, to);
         cursor.moveTo(to);
-      } else if (this.#below === undefined || compareKey(current, this.#below) < 0) {
+      } else if (this.#bound === undefined || compareKey(current, this.#bound) < 0) {
         into.addRows(block, from, from + 1);
         this.#takenBlock = block;
         this.#takenRow = from;
@@ -175,9 +180,8 @@ export class ScanLeg {
   }
 
   /** The first row of a block is not taken: the block before may end with a newer version of it. */
-  #takeBack(into: GatheredRows, rowsMax: number, bytesMax: number): void {
+  #takeBack(into: GatheredRows, rules: VersionRules, rowsMax: number, bytesMax: number): void {
     const merge = this.#only === undefined ? (this.cursor as MergingCursor<BlockCursor>) : undefined;
-    const lowest = this.interval.start;
     while (into.length < rowsMax && into.bytes < bytesMax) {
       const current = this.#only ?? (this.cursor as MergingCursor<BlockCursor>).current;
       const block = current.block as Block;
@@ -186,6 +190,8 @@ export class ScanLeg {
       let count = Math.min(row - current.rowStart, rowsMax - into.length);
       if (count === 0 || !this.#looks()) return;
       count = merge?.lead(count) ?? count;
+      if (count > 0) this.#narrow(rules);
+      const lowest = this.#bound as Uint8Array;
       if (lowest.length > 0) count = block.countShortOf(row, count, -1, lowest, 0, lowest.length);
       const from = block.lonePutsStart(to - count, to, this.#asOf, this.#above);
       this.#noteStretch(to - from);
@@ -198,7 +204,7 @@ export class ScanLeg {
 
   /** Returns up to where `count` rows of a block may be taken, if no other source has their keys. */
   #putsEnd(block: Block, from: number, count: number): number {
-    const below = this.#below;
+    const below = this.#bound;
     const within = below === undefined ? count : block.countShortOf(from, count, 1, below, 0, below.length);
     return block.lonePutsEnd(from, from + within, this.#asOf, this.#above);
   }

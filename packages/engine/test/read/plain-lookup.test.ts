@@ -23,7 +23,7 @@ import { open } from '../../src/index.ts';
 import { PlainLookup } from '../../src/read/plain-lookup.ts';
 import { NO_FLOOR } from '../../src/read/read-time.ts';
 import { HashIndex } from '../../src/view/hash-index.ts';
-import { type LookupFiles, StandIns } from '../../src/view/stand-ins.ts';
+import { StandIns } from '../../src/view/stand-ins.ts';
 import type { Tables } from '../../src/view/tables.ts';
 import { newBackends } from '../support/backends.ts';
 
@@ -55,7 +55,12 @@ function lookupIn(ssts: ReadonlyMap<string, Sst>, standIns: StandIns): PlainLook
   return new PlainLookup({ index, standIns, get: ({ id }: FileEntry) => ssts.get(id) } as unknown as Tables);
 }
 
-function find(lookup: PlainLookup, files: LookupFiles, number: number, writtenUpTo: number): number {
+function find(
+  lookup: PlainLookup,
+  files: Omit<FamilyFiles, 'history'>,
+  number: number,
+  writtenUpTo: number,
+): number {
   const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
   hashBytes(key, 0, key.length, hash);
   return lookup.find(files, key, hash, writtenUpTo, NO_FLOOR);
@@ -72,7 +77,11 @@ function lookUp(runs: readonly Run[], writtenUpTo = NEVER): (number | string)[] 
       const id = `file${ssts.size}`;
       ssts.set(id, Sst.openBytes(bytes));
       const entry = fileEntryOf(summary, { id, family: 0, tier: 'delta', level: 1, run, uniform: false });
-      return [rows.length === 0 ? entry : { ...entry, lower: keyOf(shownFrom) }];
+      return [
+        rows.length === 0
+          ? { ...entry, lower: EMPTY_BYTES, upper: undefined }
+          : { ...entry, lower: keyOf(shownFrom) },
+      ];
     };
     const value = (kind: RowKind): Uint8Array => (kind === DELETE ? EMPTY_BYTES : Uint8Array.of(age));
     const rows = kinds.flatMap((kind, number) =>
@@ -116,6 +125,15 @@ it('decides every key among puts and deletes', () => {
   fc.assert(
     fc.property(runsArbitrary(runArbitrary([PUT, DELETE], false)), (runs) => {
       expect(lookUp(runs)).toEqual(Array.from({ length: KEYS }, (_, number) => expected(runs, number)));
+    }),
+  );
+});
+
+it('decides every key that no range delete covers, whatever the bounds of its file', () => {
+  fc.assert(
+    fc.property(runsArbitrary(runArbitrary([PUT, DELETE], true)), (runs) => {
+      for (const [number, answer] of lookUp(runs).entries())
+        if (runs.every(({ rangeAt }) => rangeAt !== number)) expect(answer).toBe(expected(runs, number));
     }),
   );
 });
@@ -180,4 +198,7 @@ it('asks stand-ins only between the first and the last row of their output', asy
     find(lookup, { delta: [], current: [output.entry] }, number, NEVER),
   );
   expect(steps).toEqual([BLOCKED, ROW, ROW, BLOCKED]);
+  // Nor where a range delete of theirs has left with the merge.
+  standIns.begin([{ ...input.entry, tier: 'delta', rangeDeletes: 1 }], ['output']);
+  expect(find(lookup, { delta: [], current: [output.entry] }, 1, NEVER)).toBe(BLOCKED);
 });

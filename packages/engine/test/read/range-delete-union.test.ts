@@ -22,6 +22,8 @@ it('a union covers as far as one index does, and claims no later deletion than t
     const union = new RangeDeleteUnion(lists.map((list) => RangeDeleteIndex.of(list) as RangeDeleteIndex));
     for (let number = 0; number <= KEYS; number += 1) {
       const key = keyOf(number);
+      for (const bound of ['boundAbove', 'boundBelow'] as const)
+        expect(union[bound](key, 0, key.length)).toEqual(whole[bound](key, 0, key.length));
       for (const direction of [1, -1] as const) {
         const edge = direction === 1 ? 'end' : 'start';
         const cover = union.coverFrom(key, direction, after, asOf);

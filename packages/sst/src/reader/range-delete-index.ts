@@ -32,7 +32,7 @@ const COVER_FRAGMENTS_MAX = 4096;
 /** What versions are judged by. Only an index promises that a fragment is still good after another key was located. */
 export type RangeDeletes = Pick<
   RangeDeleteIndex,
-  'locate' | 'newestAt' | 'oldestAfter' | 'boundAbove' | 'coverFrom'
+  'locate' | 'newestAt' | 'oldestAfter' | 'boundAbove' | 'boundBelow' | 'coverFrom'
 >;
 
 /** An immutable set of range deletes. Look-ups in ascending key order are the fastest. */
@@ -131,6 +131,12 @@ export class RangeDeleteIndex {
   /** Returns the first start or end above the key `keyBytes[keyStart, keyEnd)`, a view: up to there, keys are covered as that one is. */
   boundAbove(keyBytes: Uint8Array, keyStart: number, keyEnd: number): Uint8Array | undefined {
     return this.bounds[lastAtOrBelow(this.bounds, keyBytes, keyStart, keyEnd) + 1];
+  }
+
+  /** Returns the last start or end at or below such a key, a view: from there on, keys are covered as that one is. */
+  boundBelow(keyBytes: Uint8Array, keyStart: number, keyEnd: number): Uint8Array | undefined {
+    const last = lastAtOrBelow(this.bounds, keyBytes, keyStart, keyEnd);
+    return last < 0 ? undefined : this.bounds[last];
   }
 
   /**

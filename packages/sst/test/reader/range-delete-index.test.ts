@@ -66,6 +66,9 @@ describe('RangeDeleteIndex', () => {
           expect(index.boundAbove(key, 0, key.length)).toEqual(
             bounds.sort(compareBytes).find((bound) => compareBytes(bound, key) > 0),
           );
+          expect(index.boundBelow(key, 0, key.length)).toEqual(
+            bounds.findLast((bound) => compareBytes(bound, key) <= 0),
+          );
 
           const newest = keys.map((other) => index.newestCovering(other, asOf));
           const cover = index.coverFrom(key, direction, after, asOf);
