@@ -121,6 +121,17 @@ describe('what is known of rows', () => {
     },
   );
 
+  it('is not trusted while a range delete of another handle has not been read', async () => {
+    const options = { ...quiet, ...newBackends() };
+    await using store = await open('memory:', options);
+    await using other = await open('memory:', options);
+    await store.put('k', 'v', { timestamp: 1 });
+    expect(text(await store.get('k'))).toBe('v');
+    await other.write([{ type: 'deleteRange', start: 'j', end: 'l' }], { timestamp: 2 });
+    const { token } = await other.write([{ type: 'deleteRange', start: 'x', end: 'y' }], { timestamp: 3 });
+    expect(await store.get('k', { atLeast: token })).toBeUndefined();
+  });
+
   it('ends with a put, a delete, a range delete and an operand', async () => {
     const store = await open('memory:', { ...quiet, families: { merged: { merge: 'append' } } });
     const family = store.family('merged');
