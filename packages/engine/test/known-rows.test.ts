@@ -127,9 +127,17 @@ describe('what is known of rows', () => {
     await using other = await open('memory:', options);
     await store.put('k', 'v', { timestamp: 1 });
     expect(text(await store.get('k'))).toBe('v');
-    await other.write([{ type: 'deleteRange', start: 'j', end: 'l' }], { timestamp: 2 });
+    await other.write(
+      [
+        { type: 'deleteRange', start: 'j', end: 'l' },
+        { type: 'put', key: 'l', value: '' },
+      ],
+      { timestamp: 2 },
+    );
     const { token } = await other.write([{ type: 'deleteRange', start: 'x', end: 'y' }], { timestamp: 3 });
-    expect(await store.get('k', { atLeast: token })).toBeUndefined();
+    // Opens the file over the key, and not the other one.
+    await store.get('j', { atLeast: token });
+    expect(await store.get('k')).toBeUndefined();
   });
 
   it('ends with a put, a delete, a range delete and an operand', async () => {

@@ -3,7 +3,7 @@
  *
  *     delta runs, newest first  ->  current         the first row of the key decides
  *
- * No versions are gathered and no cursor is moved; the row is left where it lies. Whatever needs more (an operand, a range delete over the key, a
+ * No versions are gathered and no cursor is moved; the row is left where it lies. Whatever needs more (an operand, a
  * file or a block that has to be loaded) is left to `lookup.ts`. Right after a merge its inputs may still answer (`view/stand-ins.ts`).
  *
  * Invariants:
@@ -61,9 +61,19 @@ export class PlainLookup {
     this.#judgedUpTo = judgedUpTo;
     this.#mayBeDeleted = false;
     let step = writtenUpTo < this.#oldestOf(delta) ? END : this.#findInDelta(delta, key, hash, writtenUpTo);
-    if (this.#mayBeDeleted && deletedUpTo(this.#tables, delta, key) !== NO_RANGE_DELETE) return BLOCKED;
     if (step === END) step = this.#findInCurrent(current, key, hash);
-    return step === ROW && this.found.kind !== PUT ? END : step;
+    if (step === ROW && this.found.kind !== PUT) return END;
+    return this.#mayBeDeleted && (step === ROW || step === INDEXED)
+      ? this.#unlessDeleted(delta, key, step)
+      : step;
+  }
+
+  /** Judges a put by the range deletes over its key. */
+  #unlessDeleted(delta: FamilyFiles['delta'], key: Uint8Array, step: Outcome): Outcome {
+    const deleted = deletedUpTo(this.#tables, delta, key);
+    if (deleted === NO_RANGE_DELETE) return step;
+    if (deleted === NEVER || step === INDEXED) return BLOCKED;
+    return this.found.timestamp < deleted ? END : ROW;
   }
 
   /** Returns a timestamp below which no run has anything to say of a key. Range deletes are not among what is known to have been written. */
@@ -91,8 +101,8 @@ export class PlainLookup {
       const file = delta[at] as CompactionFile;
       // Another file of the run that has the row may have a range delete over it; those of older runs cannot.
       if (step !== END && file.run !== (delta[at - 1] as CompactionFile).run) break;
-      if (file.rangeDeletes > 0 && holdsKey(file, key)) this.#mayBeDeleted = true;
-      if (step === END && file.minTimestamp <= writtenUpTo && holdsKey(file, key))
+      if (file.rangeDeletes > 0) this.#mayBeDeleted ||= holdsKey(file, key);
+      if (step === END && file.minTimestamp <= writtenUpTo && file.rows > 0 && holdsKey(file, key))
         step = this.#findIn(file, key, hash, false);
     }
     return step;

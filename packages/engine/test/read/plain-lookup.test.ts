@@ -11,13 +11,14 @@ import {
   NEVER,
   PUT,
   type RangeDelete,
+  RangeDeleteIndex,
   ROW,
   type Row,
   type RowKind,
   Sst,
 } from '@clortho/sst';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { fileEntryOf } from '../../src/commit/file-entry-of.ts';
 import { open } from '../../src/index.ts';
 import { PlainLookup } from '../../src/read/plain-lookup.ts';
@@ -121,19 +122,10 @@ function runsArbitrary(delta: fc.Arbitrary<Run>): fc.Arbitrary<Run[]> {
     .map(([runs, current]) => [...runs, current]);
 }
 
-it('decides every key among puts and deletes', () => {
-  fc.assert(
-    fc.property(runsArbitrary(runArbitrary([PUT, DELETE], false)), (runs) => {
-      expect(lookUp(runs)).toEqual(Array.from({ length: KEYS }, (_, number) => expected(runs, number)));
-    }),
-  );
-});
-
-it('decides every key that no range delete covers, whatever the bounds of its file', () => {
+it('decides every key among puts, deletes and range deletes', () => {
   fc.assert(
     fc.property(runsArbitrary(runArbitrary([PUT, DELETE], true)), (runs) => {
-      for (const [number, answer] of lookUp(runs).entries())
-        if (runs.every(({ rangeAt }) => rangeAt !== number)) expect(answer).toBe(expected(runs, number));
+      expect(lookUp(runs)).toEqual(Array.from({ length: KEYS }, (_, number) => expected(runs, number)));
     }),
   );
 });
@@ -152,7 +144,31 @@ it('passes over runs that came after the last write of a key, but not over their
   const run: Run = { kinds: [PUT, PUT], cut: 0, shownFrom: 0, rangeAt: undefined };
   expect(lookUp([run, run], 98).slice(0, 2)).toEqual([1, 1]);
   expect(lookUp([run, run], 99).slice(0, 2)).toEqual([0, 0]);
-  expect(lookUp([{ ...run, rangeAt: 1 }, run], 98).slice(0, 2)).toEqual([1, 'undecided']);
+  expect(lookUp([{ ...run, rangeAt: 1 }, run], 98).slice(0, 2)).toEqual([1, 'none']);
+});
+
+it('makes no index of range deletes for a key without a row', async () => {
+  await using store = await open('memory:', { compaction: 'manual' });
+  await store.write([{ type: 'deleteRange', start: 'a', end: 'z' }]);
+  using indexed = vi.spyOn(RangeDeleteIndex, 'inSteps');
+  expect(store.peek('k')).toBeUndefined();
+  expect(indexed).not.toHaveBeenCalled();
+});
+
+it('judges rows that the hash index shows by their range deletes, too', async () => {
+  await using store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
+  const keys = Array.from({ length: 6000 }, (_, row) => `k${1000 + row}`);
+  const some = (rest: number): string[] => keys.filter((_, row) => row % 3 === rest);
+  await store.write(keys.map((key) => ({ type: 'put', key, value: 'v' })));
+  await store.compact();
+  for (const key of [...some(0), ...some(1)]) await store.get(key);
+  await store.write([
+    { type: 'deleteRange', start: 'k2000', end: 'k3000' },
+    { type: 'put', key: 'l', value: '' },
+  ]);
+  const before = (await store.stats()).hashIndex.hits;
+  for (const key of some(2)) expect((await store.get(key)) === undefined).toBe(key.startsWith('k2'));
+  expect((await store.stats()).hashIndex.hits - before).toBeGreaterThan(0.9 * some(2).length);
 });
 
 it('loads no block for a key that the filter rules out, however many were found before it', async () => {
