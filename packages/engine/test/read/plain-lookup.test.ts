@@ -155,6 +155,19 @@ it('makes no index of range deletes for a key without a row', async () => {
   expect(indexed).not.toHaveBeenCalled();
 });
 
+it('takes no row for deleted because the range deletes around it have not been read', async () => {
+  const options = { ...newBackends(), compaction: 'manual' } as const;
+  await using store = await open('memory:', options);
+  await using other = await open('memory:', options);
+  await store.put('k', 'v');
+  const { token } = await other.write([
+    { type: 'deleteRange', start: 'b', end: 'c' },
+    { type: 'deleteRange', start: 'x', end: 'y' },
+  ]);
+  await store.get('a', { atLeast: token });
+  expect(await store.get('k')).toEqual(encodeUtf8('v'));
+});
+
 it('judges rows that the hash index shows by their range deletes, too', async () => {
   await using store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
   const keys = Array.from({ length: 6000 }, (_, row) => `k${1000 + row}`);
