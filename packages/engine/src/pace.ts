@@ -4,7 +4,7 @@
  * Promises that are settled at once never leave the current turn of the event loop, so a loop over them starves
  * timers, sockets and worker threads although it awaits on every step.
  */
-import type { Clock, Steps } from '@clortho/base';
+import { type Clock, type Steps, unfilledMemory } from '@clortho/base';
 
 /** The longest such stretch in milliseconds, unless told otherwise. */
 const SLICE_MS = 4;
@@ -59,7 +59,7 @@ const COPY_BYTES = 128 * 1024;
 
 /** Returns the bytes of `parts` in memory of their own, and lets the event loop turn on the way. */
 export async function copyInTurns(parts: readonly Uint8Array[], clock: Clock): Promise<Uint8Array> {
-  const copy = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+  const copy = new Uint8Array(unfilledMemory(parts.reduce((sum, part) => sum + part.length, 0)));
   const pace = new Pace(clock, 1);
   let end = 0;
   for (const part of parts) {

@@ -7,9 +7,9 @@
  * - The bytes are those that the writer in TypeScript makes of the same rows.
  * - A value that is larger than a block lies in room that all builders share: it is encoded before any other row is appended.
  */
-import { writeColumn } from './column';
+import { writeColumn, writtenLeast, writtenMost } from './column';
 import { hashKeys } from './hashes';
-import { writeKeys, writeVarint } from './keys';
+import { sharedLength, writeKeys, writeVarint } from './keys';
 import { DELETE, KEY_BYTES_MAX, Lane, MERGE } from './lane';
 import { compress } from './lz4';
 import { copyOver, reserve, roomOf } from './memory';
@@ -124,7 +124,8 @@ export function appendRow(builder: Builder, lane: Lane, timestamp: i64, end: i64
 
 /** Encodes the rows, at least one, tells of them in {@link facts}, and begins the next block. */
 export function encodeBlock(builder: Builder): void {
-  hashKeys(builder.halves, builder.hashes);
+  const shared = sharedLength(builder.keys, builder.offsets, 0, builder.rows - 1);
+  hashKeys(builder.halves, builder.hashes, shared);
   const length = encodeColumns(builder) - columns;
   const block = (isLarge(builder.valueBytes) ? large : builder.values) - length;
   memory.copy(block, columns, length);
@@ -175,10 +176,12 @@ function encodeColumns(builder: Builder): usize {
   const rows = builder.rows;
   let at = writeVarint(columns, rows);
   at = writeColumn(at, builder.timestamps, rows);
+  tellBounds(12);
   at = writeColumn(at, builder.ends, rows);
+  tellBounds(14);
   at = writeColumn(at, builder.kinds, rows);
   at = writeColumn(at, builder.valueLengths, rows);
-  return writeKeys(at, builder.keys, builder.offsets, rows, numbers);
+  return writeKeys(at, builder.keys, builder.offsets, rows, numbers, builder.hashes < rows);
 }
 
 function tellRows(builder: Builder): void {
@@ -191,8 +194,6 @@ function tellRows(builder: Builder): void {
   tell(9, load<u32>(builder.offsets + 4 * (rows - 1)));
   tell(10, builder.keyBytes);
   store<f64>(facts + 8 * 11, <f64>load<i64>(builder.timestamps));
-  tellBounds(12, builder.timestamps, rows);
-  tellBounds(14, builder.ends, rows);
   tell(16, builder.halves);
   tell(17, builder.hashes);
   tell(18, builder.merges);
@@ -202,14 +203,8 @@ function tell(fact: usize, value: usize): void {
   store<f64>(facts + 8 * fact, <f64>value);
 }
 
-function tellBounds(fact: usize, column: usize, rows: usize): void {
-  let least = load<i64>(column);
-  let most = least;
-  for (let row: usize = 1; row < rows; row += 1) {
-    const value = load<i64>(column + 8 * row);
-    least = min(least, value);
-    most = max(most, value);
-  }
-  store<f64>(facts + 8 * fact, <f64>least);
-  store<f64>(facts + 8 * (fact + 1), <f64>most);
+/** Tells those of the column that was written last. */
+function tellBounds(fact: usize): void {
+  store<f64>(facts + 8 * fact, <f64>writtenLeast);
+  store<f64>(facts + 8 * (fact + 1), <f64>writtenMost);
 }

@@ -74,15 +74,15 @@ export function openColumn(
   return stop;
 }
 
+/** The least and the greatest number of the column that was written last. */
+export let writtenLeast: i64 = 0;
+export let writtenMost: i64 = 0;
+
 /** Writes the column of `count` numbers at `values` to `to`, and up to 8 bytes more. Returns where it ends. */
 export function writeColumn(to: usize, values: usize, count: usize): usize {
-  let least = load<i64>(values);
-  let most = least;
-  for (let index: usize = 1; index < count; index += 1) {
-    const value = load<i64>(values + 8 * index);
-    least = min(least, value);
-    most = max(most, value);
-  }
+  findBounds(values, count);
+  const least = writtenLeast;
+  const most = writtenMost;
   const width = widthOf(most - least);
   const base = width == DOUBLE ? 0 : least;
   const baseBytes = base < 0 ? DOUBLE : widthOf(base);
@@ -97,6 +97,26 @@ export function writeColumn(to: usize, values: usize, count: usize): usize {
     else store<i64>(at, value - base);
   }
   return at;
+}
+
+/** Most columns have one number throughout: those are passed four at a time. */
+function findBounds(values: usize, count: usize): void {
+  const end = values + 8 * count;
+  const first = v128.load64_splat(values);
+  let at = values;
+  while (
+    at + 32 <= end &&
+    !v128.any_true(v128.or(v128.xor(v128.load(at), first), v128.xor(v128.load(at, 16), first)))
+  )
+    at += 32;
+  let least = load<i64>(values);
+  let most = least;
+  for (; at < end; at += 8) {
+    least = min(least, load<i64>(at));
+    most = max(most, load<i64>(at));
+  }
+  writtenLeast = least;
+  writtenMost = most;
 }
 
 /** Returns how many bytes a distance takes; that of a double from 2^53 on. */

@@ -13,16 +13,32 @@ const C3: i32 = 0x85ebca6b;
 const C4: i32 = 0xc2b2ae35;
 const LINE_BYTES: usize = 32;
 
-/** Replaces `count` pairs of 32 bits, where a key is and its length, by the low and the high half of its hash. Writes over 24 bytes more. */
-export function hashKeys(pairs: usize, count: usize): void {
+/**
+ * Replaces `count` pairs of 32 bits, where a key is and its length, by the low and the high half of its hash. All keys begin with the same `shared`
+ * bytes, whose words are gone through once. Writes over 24 bytes more.
+ */
+export function hashKeys(pairs: usize, count: usize, shared: usize): void {
+  if (count == 0) return;
   const end = pairs + 8 * count;
-  memory.fill(end, 0, 24);
+  const first = load<u64>(pairs);
+  for (let at = end; at < end + 24; at += 8) store<u64>(at, first);
+  const stem = shared & ~3;
+  let stemLow = i32x4.splat(0x9747b28c);
+  let stemHigh = i32x4.splat(0x3c6ef372);
+  for (let at: usize = 0; at < stem; at += 4) {
+    const words = v128.load32_splat(<usize>(<u32>first) + at);
+    stemLow = step(stemLow, times(words, C1), C2);
+    stemHigh = step(stemHigh, times(words, C4), C3);
+  }
   for (let at = pairs; at < end; at += 32) {
     const lengths = i32x4.shuffle(v128.load(at), v128.load(at, 16), 1, 3, 5, 7);
-    let places = i32x4.shuffle(v128.load(at), v128.load(at, 16), 0, 2, 4, 6);
-    let low = i32x4.splat(0x9747b28c);
-    let high = i32x4.splat(0x3c6ef372);
-    let left = lengths;
+    let places = i32x4.add(
+      i32x4.shuffle(v128.load(at), v128.load(at, 16), 0, 2, 4, 6),
+      i32x4.splat(<i32>stem),
+    );
+    let low = stemLow;
+    let high = stemHigh;
+    let left = i32x4.sub(lengths, i32x4.splat(<i32>stem));
     let areOpen = i32x4.splat(-1);
     do {
       const taken = i32x4.min_u(left, i32x4.splat(4));

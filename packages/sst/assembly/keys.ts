@@ -29,9 +29,16 @@ export function windowOf(key: usize, length: usize, known: usize): u64 {
 
 /**
  * Writes the key column of `count` keys, at least one, to `to`; key i is at `[keys + offsets[i], keys + offsets[i + 1])`. `numbers` has
- * room for twice as many integers. Returns where it ends.
+ * room for twice as many integers. Unless they `mayRepeat`, all differ. Returns where it ends.
  */
-export function writeKeys(to: usize, keys: usize, offsets: usize, count: usize, numbers: usize): usize {
+export function writeKeys(
+  to: usize,
+  keys: usize,
+  offsets: usize,
+  count: usize,
+  numbers: usize,
+  mayRepeat: bool,
+): usize {
   const bundles = (count + BUNDLE_ROWS - 1) / BUNDLE_ROWS;
   const suffixes = numbers + 8 * bundles;
   const shared = sharedLength(keys, offsets, 0, count - 1);
@@ -41,7 +48,7 @@ export function writeKeys(to: usize, keys: usize, offsets: usize, count: usize, 
     const prefix = sharedLength(keys, offsets, first, end - 1);
     store<i64>(numbers + 8 * bundle, prefix - shared);
     for (let row = first; row < end; row += 1) {
-      const isRepeated = row > first && isRepeat(keys, offsets, row);
+      const isRepeated = mayRepeat && row > first && isRepeat(keys, offsets, row);
       store<i64>(suffixes + 8 * row, isRepeated ? 0 : lengthAt(offsets, row) - prefix);
     }
   }
@@ -84,7 +91,7 @@ function lengthAt(offsets: usize, row: usize): usize {
 }
 
 /** Returns how many leading bytes the keys of two rows have in common; for sorted keys, all between as well. */
-function sharedLength(keys: usize, offsets: usize, first: usize, last: usize): usize {
+export function sharedLength(keys: usize, offsets: usize, first: usize, last: usize): usize {
   const most = min(lengthAt(offsets, first), lengthAt(offsets, last));
   return commonLength(keys + offsetAt(offsets, first), keys + offsetAt(offsets, last), most);
 }

@@ -12,6 +12,10 @@ import { compareKeys } from './keys';
 import { KEY_BYTES_MAX, Lane, MERGE, NUMBER_MAX } from './lane';
 import { releaseAll, reserve } from './memory';
 
+/** So many rows are fetched side by side before they are copied. */
+const FETCHED_ROWS: i32 = 32;
+const LINE_BYTES: usize = 64;
+
 let count: usize = 0;
 let keyStarts: usize = 0;
 let length: usize = 0;
@@ -45,6 +49,7 @@ export function encodeSlices(from: i32, to: i32): i32 {
   const builder = changetype<Builder>(gathered);
   let row = from;
   for (; row < to; row += 1) {
+    if ((row - from) % FETCHED_ROWS == 0) fetchRows(row, min(row + FETCHED_ROWS, to));
     const slice = <usize>load<u32>(order + 4 * row);
     if (slice >= count) return ~row;
     const keyStart = <usize>load<u32>(keyStarts + 4 * slice);
@@ -65,4 +70,20 @@ export function encodeSlices(from: i32, to: i32): i32 {
   }
   encodeBlock(builder);
   return row;
+}
+
+/** Touches the first lines of memory of the rows `[from, to)`: they lie anywhere, and one after the other each would be waited for. */
+function fetchRows(from: i32, to: i32): void {
+  const order = keyStarts + 12 * count;
+  const bytes = keyStarts + 17 * count;
+  let sum: u32 = 0;
+  for (let row = from; row < to; row += 1) {
+    const at = keyStarts + 4 * min(<usize>load<u32>(order + 4 * row), count - 1);
+    const start = min(<usize>load<u32>(at), length);
+    const end = min(<usize>load<u32>(at + 8 * count), length);
+    sum += load<u8>(bytes + start) + load<u8>(bytes + min(start + LINE_BYTES, end)) + load<u8>(bytes + end);
+    sum += load<u32>(at + 4 * count);
+  }
+  // Or nothing would be loaded. The table of `lz4.ts` is cleared before each use.
+  store<u32>(0, sum);
 }
