@@ -54,6 +54,7 @@ export { CopyPool, pooledCopy } from './pooled-copy.ts';
 export { isPortableKey, isPortableText, notPortable } from './portable.ts';
 export { type Random, randomBelow, randomFraction, seededRandom, systemRandom } from './random.ts';
 export { isBytes, isDate, isError } from './realms.ts';
+export { type PagedFile, recentPages } from './recent-pages.ts';
 export { type Renewable, type RenewableOptions, renewable } from './renewable.ts';
 export { type RetryContext, type RetryPolicy, type RetryVerdict, retry } from './retry.ts';
 export { Rounds } from './rounds.ts';

@@ -9,6 +9,7 @@ export type {
   ObjectCounters,
   ObjectEntry,
   ObjectStore,
+  PeekRange,
   PutOptions,
 } from './object-store.ts';
 export { createBucket } from './s3/create-bucket.ts';

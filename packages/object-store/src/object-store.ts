@@ -40,6 +40,14 @@ export interface GetOptions extends CallOptions {
   readonly allocate?: ((bytes: number) => Uint8Array) | undefined;
 }
 
+/** See {@link ObjectStore.peek}. Never throws. */
+export type PeekRange = (
+  key: string,
+  offset: number,
+  length: number,
+  allocate?: GetOptions['allocate'],
+) => Uint8Array | undefined;
+
 /** Options of {@link ObjectStore.list}. */
 export interface ListOptions extends CallOptions {
   /** List only keys above this one. */
@@ -98,6 +106,13 @@ export interface ObjectStore {
    *   the end; `CLORTHO_UNAVAILABLE`.
    */
   get(key: string, options?: GetOptions): Promise<Uint8Array>;
+
+  /**
+   * Returns exactly `length` bytes of a blob at once, as a copy that the caller owns, if the store expects that to take no waiting; else `undefined`,
+   * and {@link get} gives them or says why not. They may be of a blob that another process has deleted within the last second. `allocate` is as that of
+   * `get`. A store that wraps another need not pass this on, and must not if it changes keys or bytes without doing so here.
+   */
+  readonly peek?: PeekRange | undefined;
 
   /** Returns the size of a blob, or `undefined` if the key is absent. */
   head(key: string, options?: CallOptions): Promise<ObjectEntry | undefined>;

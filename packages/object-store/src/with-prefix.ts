@@ -35,6 +35,10 @@ export function withPrefix(store: ObjectStore, prefix: string): ObjectStore {
     isLocal: store.isLocal,
     put: async (key, bytes, options) => store.put(full(key), bytes, options),
     get: async (key, options) => store.get(full(key), options),
+    peek:
+      store.peek &&
+      ((key, offset, length, allocate) =>
+        closed ? undefined : store.peek?.(base + key, offset, length, allocate)),
     head: async (key, options) => {
       const entry = await store.head(full(key), options);
       return entry && { key, bytes: entry.bytes };

@@ -15,6 +15,7 @@ export function boundedFiles(files: CacheFileSystem): CacheFileSystem {
   const { run } = limiter(CALLS_MAX);
   const bounded = (file: CacheFile): CacheFile => ({
     read: (target, position) => run(() => file.read(target, position)),
+    peek: (target, position) => file.peek?.(target, position) === true,
     write: (bytes, position) => run(() => file.write(bytes, position)),
     links: () => run(() => file.links()),
     close: () => run(() => file.close()),

@@ -82,6 +82,8 @@ export interface DiskAccess {
   reading<T>(task: (io: FileIo) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
   /** As `reading`, of a task that reads a page. */
   readingPage<T>(task: (io: FileIo) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
+  /** Fills `target` with a part of a page at once, if that takes no waiting and nothing is wrong with the disk. Tells whether it did. */
+  peek(target: Uint8Array, position: number): boolean;
   /** Runs a task that writes; `undefined` if it could not, or failed. */
   writing<T>(task: (io: FileIo) => Promise<T>): Promise<T | undefined>;
   /** As `writing`, of a task that overwrites what is there: that works on a full disk, too, and says nothing about it. */
@@ -275,6 +277,13 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     canWrite: () => mayRead() && mayTry(writes),
     reading: (task, signal) => read(task, false, signal),
     readingPage: (task, signal) => read(task, true, signal),
+    peek(target, position) {
+      const isWell = watch.late === 0 && !havePagesFailed && pageReads.isWell && allReads.isWell;
+      if (!isWell || !mayTry(reads) || current?.peek(target, position) !== true) return false;
+      // Or the disk would be judged by its slow reads alone.
+      noteTime(true, 0);
+      return true;
+    },
     writing: (task) => write(task, { succeeded: () => writes.succeeded() }),
     clearing: (task) => write(task),
     async close() {

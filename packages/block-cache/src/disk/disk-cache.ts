@@ -94,6 +94,16 @@ export interface DiskCache {
     options?: GetOptions,
   ): Promise<Uint8Array | undefined>;
   /**
+   * Returns what {@link DiskCache.get} does, at once, for a range of up to some 56 KiB that this process has read within the last minute: the system is
+   * likely to have that in memory. `undefined` says nothing, and counts as no miss.
+   */
+  peek(
+    object: CachedObject,
+    offset: number,
+    length: number,
+    allocate?: GetOptions['allocate'],
+  ): Uint8Array | undefined;
+  /**
    * Returns what {@link DiskCache.get} does, fetching the pages that are missing and writing them to the cache in the
    * background. Concurrent reads share fetches of whole pages; those that are next to each other become one.
    *
@@ -225,6 +235,15 @@ function diskCache({
       const isWhole = !found.includes(false);
       if (isWhole || options?.willRead !== true) count(found);
       return isWhole ? answer.bytes : undefined;
+    },
+    peek(object, offset, length, allocate) {
+      const keys = keysOf(object, offset, length);
+      const answer = new Answer(offset, length, pageBytes, allocate);
+      const isFound = (key: PageKey): boolean =>
+        store.peek(key, answer.rangeOf(key), (bytes) => answer.take(key, bytes));
+      if (!keys.every(isFound)) return undefined;
+      hits += keys.length;
+      return answer.bytes;
     },
     async read(object, offset, length, fetch, signal) {
       const keys = keysOf(object, offset, length);

@@ -6,13 +6,15 @@
 
 import * as fs from 'node:fs';
 import { promisify } from 'node:util';
-import { isError } from '@clortho/base';
+import { isError, recentPages, systemRandom } from '@clortho/base';
 import { boundedFiles } from './bounded-files.ts';
 
 /** An open file. */
 export interface CacheFile {
   /** Reads into `target` from `position` on and returns how many bytes, perhaps too few; 0 at the end of the file. */
   read(target: Uint8Array, position: number): Promise<number>;
+  /** Fills `target` at once if that is expected to take no waiting, and tells whether it did. Never throws. */
+  peek?(target: Uint8Array, position: number): boolean;
   /** Writes `bytes` at `position` and returns how many, perhaps too few. */
   write(bytes: Uint8Array, position: number): Promise<number>;
   /** Returns under how many names the file can be found; 0 once it was removed. */
@@ -45,13 +47,18 @@ const READ_ONLY = fs.constants.O_RDONLY | (fs.constants.O_NONBLOCK ?? 0);
 export const systemFiles: CacheFileSystem = boundedFiles({
   async open(path, flags) {
     const descriptor = await open(path, flags === 'r' ? READ_ONLY : flags);
+    const file = { descriptor, id: systemRandom.uint32() | 0 };
     return {
       read: (target, position) =>
         new Promise((resolve, reject) => {
-          fs.read(descriptor, target, 0, target.length, position, (error, bytes) =>
-            error ? reject(error) : resolve(bytes),
-          );
+          fs.read(descriptor, target, 0, target.length, position, (error, bytes) => {
+            if (error) return reject(error);
+            recentPages.note(file, position, bytes);
+            return resolve(bytes);
+          });
         }),
+      peek: (target, position) =>
+        recentPages.has(file, position, target.length) && recentPages.read(file, position, target),
       write: async (bytes, position) =>
         (await write(descriptor, bytes, 0, bytes.length, position)).bytesWritten,
       links: async () => (await stat(descriptor)).nlink,

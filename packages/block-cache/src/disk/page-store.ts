@@ -54,6 +54,8 @@ export interface PageStore {
   readonly counters: Readonly<PageCounters>;
   /** Tells whether a range of a page is there; then `take` was called once. `signal` ends the wait for the disk, with `CLORTHO_ABORTED`. */
   read(key: PageKey, range: PageRange, take: TakeBytes, signal?: AbortSignal): Promise<boolean>;
+  /** As `read`, at once, where that takes no waiting. What is wrong with a slot is left for `read` to find. */
+  peek(key: PageKey, range: PageRange, take: TakeBytes): boolean;
   /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for. */
   hasRoomFor(key: PageKey, signal?: AbortSignal): Promise<boolean>;
   /** Tells whether none of these pages, of which ranges were just missed, would be taken in. Then these misses are remembered. */
@@ -229,6 +231,23 @@ export function pageStore(
       }
       return found === 'found';
     },
+    peek(key, range, take) {
+      const set = known.get(setOf(key));
+      const way = set?.tags.indexOf(key.tag) ?? -1;
+      if (set === undefined || way < 0 || stuck.has(positionOf(key, way))) return false;
+      const [start, end] = storedRange(range);
+      const memory = takeMemory();
+      const stored = memory.subarray(0, end - start);
+      const isRead = access.peek(stored, positionOf(key, way) + start);
+      if (isRead) counters.bytesRead += stored.length;
+      const isFound = isRead && checkSectors(key, range, stored) === undefined;
+      if (isFound) {
+        countUse(set, way);
+        take(joinSectors(range, stored));
+      }
+      giveMemory(memory);
+      return isFound;
+    },
     async hasRoomFor(key, signal) {
       const set = await refresh(setOf(key), signal);
       return set !== undefined && canWarm(set, key.tag, mayGrow());
@@ -291,6 +310,7 @@ export function noPages(): PageStore {
   return {
     counters: noCounts(),
     read: () => Promise.resolve(false),
+    peek: () => false,
     hasRoomFor: () => Promise.resolve(false),
     refuses: () => false,
     write: () => Promise.resolve(false),

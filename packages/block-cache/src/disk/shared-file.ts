@@ -26,6 +26,8 @@ export interface SharedFile {
   readonly isClosed: boolean;
   /** Runs a task that uses the file, and ends no sooner than its calls. */
   use<T>(task: (io: FileIo) => Promise<T>): Promise<T>;
+  /** As {@link CacheFile.peek}. */
+  peek(target: Uint8Array, position: number): boolean;
   /** Lets no further task begin, and resolves once the file is closed. Closing twice is closing once. */
   close(): Promise<void>;
 }
@@ -60,6 +62,7 @@ export function sharedFile(file: CacheFile, isWritable: boolean): SharedFile {
       running.then(end, end);
       return running;
     },
+    peek: (target, position) => closed === undefined && file.peek?.(target, position) === true,
     close() {
       closed ??= closeAfterTasks();
       return closed;

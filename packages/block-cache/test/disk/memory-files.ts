@@ -86,6 +86,12 @@ export class MemoryFiles implements CacheFileSystem {
         this.bytesRead += bytes.length;
         return bytes.length;
       },
+      peek: (target, position) => {
+        if (!isOpen) this.usesAfterClose += 1;
+        const bytes = inode.bytes.subarray(position, position + target.length);
+        target.set(bytes);
+        return bytes.length === target.length && this.fault('read', position) === undefined;
+      },
       write: async (bytes, position) => {
         if (flags === 'r') throw systemError('EBADF');
         const most = await enter('write', position);

@@ -99,8 +99,8 @@ async function run(
       else if (each.kind === 'read')
         expectBytes(await cache.read(of, offset, length, fetchOf(of).fetch), wanted);
       else {
-        const found = await cache.get(of, offset, length);
-        if (found !== undefined) expectBytes(found, wanted);
+        for (const found of [cache.peek(of, offset, length), await cache.get(of, offset, length)])
+          if (found !== undefined) expectBytes(found, wanted);
       }
     } else {
       if (each.kind !== 'kill') await cache.close();

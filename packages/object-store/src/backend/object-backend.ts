@@ -6,7 +6,7 @@
  */
 import { ClorthoError, isBytes, throwIfAborted } from '@clortho/base';
 import { checkKey, checkPrefix } from '../key.ts';
-import type { GetOptions, ObjectCounters, ObjectEntry, ObjectStore } from '../object-store.ts';
+import type { GetOptions, ObjectCounters, ObjectEntry, ObjectStore, PeekRange } from '../object-store.ts';
 
 /** The options of a get, checked and complete. */
 export interface BackendGet {
@@ -28,6 +28,8 @@ export interface ObjectBackend {
   readonly isLocal: boolean;
   put(key: string, bytes: Uint8Array, ifAbsent: boolean, signal: AbortSignal | undefined): Promise<void>;
   get(key: string, get: BackendGet): Promise<Uint8Array>;
+  /** Its key is not checked: it answers only for blobs that were got before. */
+  readonly peek?: PeekRange;
   head(key: string, signal: AbortSignal | undefined): Promise<ObjectEntry | undefined>;
   /** `keys` is not empty. */
   delete(keys: readonly string[], signal: AbortSignal | undefined): Promise<void>;
@@ -49,6 +51,7 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
     }
     throwIfAborted(signal);
   };
+  const { peek } = backend;
   return {
     name: backend.name,
     counters: backend.counters,
@@ -75,6 +78,12 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
         signal: options?.signal,
       });
     },
+    peek:
+      peek &&
+      ((key, offset, length, allocate) =>
+        closing === undefined && isCount(offset) && isCount(length)
+          ? peek(key, offset, length, allocate)
+          : undefined),
     async head(key, options) {
       enter(options?.signal);
       checkKey(key);
@@ -131,7 +140,11 @@ export function presentError(store: string, key: string, cause?: unknown): Clort
   return new ClorthoError('CLORTHO_CONFLICT', `the blob exists: store=${store} key=${key}`, { cause });
 }
 
+function isCount(count: number): boolean {
+  return Number.isSafeInteger(count) && count >= 0;
+}
+
 function checkCount(name: string, count: number): number {
-  if (Number.isSafeInteger(count) && count >= 0) return count;
+  if (isCount(count)) return count;
   throw new ClorthoError('CLORTHO_INVALID', `${name} is not a count of bytes: ${name}=${count}`);
 }

@@ -29,6 +29,22 @@ export function ranges(check: Check): void {
     await rejects(store.get('absent', { length: 0 }), 'CLORTHO_NOT_FOUND');
   });
 
+  check('peeks, if at all, at exactly the range of a blob that is there', async (store) => {
+    const bytes = pattern(1000, 5);
+    await store.put('r', bytes);
+    await store.get('r', { offset: 0, length: 1000 });
+    for (let time = 0; time < 2; time += 1) {
+      const found = store.peek?.('r', 100, 50) ?? bytes.slice(100, 150);
+      assert.deepEqual(found, bytes.slice(100, 150));
+      found.fill(0);
+    }
+    assert.equal(store.peek?.('r', 990, 11), undefined);
+    assert.equal(store.peek?.('r', -1, 10), undefined);
+    assert.equal(store.peek?.('absent', 0, 10), undefined);
+    await store.delete(['r']);
+    assert.equal(store.peek?.('r', 100, 50), undefined);
+  });
+
   check('returns ranges of an empty blob', async (store) => {
     await store.put('empty', pattern(0, 0));
     for (const range of [{}, { offset: 0 }, { offset: 0, length: 10 }, { length: 0 }]) {

@@ -165,6 +165,13 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
         throw absentError(name, key, error);
       }
     },
+    peek(key, offset, length, allocate) {
+      const bytes = openFiles.peek(key, offset, length, allocate);
+      if (bytes === undefined) return undefined;
+      counters.gets += 1;
+      counters.bytesGot += length;
+      return bytes;
+    },
     head: (key, signal) => {
       const path = blobPath(root, key);
       return run(path, signal, async (): Promise<ObjectEntry | undefined> => {

@@ -5,12 +5,13 @@
  *                   └─no──▶ open ──▶ keep, if there is room ──▶ all are let go of within a second
  *
  * Invariants:
- * - A file that was deleted or replaced, by whomever, is not read because it was kept. That a directory above it was moved shows within a second.
+ * - A file that was deleted or replaced, by whomever, is not read because it was kept. That a directory above it was moved shows within a second, and so
+ *   does to `peek` what another process did to it.
  * - A file is closed once it is neither kept nor read, and never before. So the space of a deleted one is free within a second.
  */
 import { close, fstatSync, open, type Stats } from 'node:fs';
 import { promisify } from 'node:util';
-import type { Clock } from '@clortho/base';
+import { type Clock, type PagedFile, recentPages, unfilledMemory } from '@clortho/base';
 import type { GetOptions } from '../object-store.ts';
 import { readRange } from './file-bytes.ts';
 import { isSystemError } from './file-error.ts';
@@ -36,9 +37,8 @@ export interface WantedRange {
 }
 
 /** A file, as it was when it was opened. */
-interface OpenFile {
+interface OpenFile extends PagedFile {
   readonly path: string;
-  readonly descriptor: number;
   readonly opened: Stats;
   /** Reads, and one more while it is kept. */
   users: number;
@@ -67,13 +67,29 @@ export class OpenFiles {
   async read(key: string, range: WantedRange): Promise<Uint8Array> {
     const file = this.#useKept(key) ?? (await this.#open(key, range.isPart));
     try {
-      return await readRange(file, range.offset, range.endOf(file.opened.size), range.allocate);
+      const bytes = await readRange(file, range.offset, range.endOf(file.opened.size), range.allocate);
+      if (range.isPart) recentPages.note(file, range.offset, bytes.length);
+      return bytes;
     } catch (error) {
       if (this.#kept.get(key) === file) this.forget(key);
       throw error;
     } finally {
       this.#release(file);
     }
+  }
+
+  /** Returns a range at once if its file is kept, and the system is likely to have it in memory. */
+  peek(
+    key: string,
+    offset: number,
+    length: number,
+    allocate: WantedRange['allocate'],
+  ): Uint8Array | undefined {
+    const file = this.#kept.get(key);
+    if (file === undefined || offset + length > file.opened.size) return undefined;
+    if (!recentPages.has(file, offset, length)) return undefined;
+    const bytes = allocate?.(length) ?? new Uint8Array(unfilledMemory(length));
+    return recentPages.read(file, offset, bytes) ? bytes : undefined;
   }
 
   /** Lets go of the file of a blob. */
@@ -110,9 +126,12 @@ export class OpenFiles {
       return openFile(path, 'r');
     });
     try {
-      const file = { path, descriptor, opened: fstatSync(descriptor), users: 1 };
+      const opened = fstatSync(descriptor);
+      // The number of a file that was deleted is given to the next.
+      const id = Math.imul(opened.ino, 0x9e3779b1) ^ opened.ctimeMs;
+      const file = { path, descriptor, id, opened, users: 1 };
       // One that has no name any more would never be seen to lose it.
-      if (isWorthKeeping && file.opened.nlink > 0) this.#keep(key, file);
+      if (isWorthKeeping && opened.nlink > 0) this.#keep(key, file);
       return file;
     } catch (error) {
       this.#close(descriptor);

@@ -17,7 +17,7 @@ import type { ClorthoError } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { KEPT_FILES_MAX, KEPT_MS } from '../../src/file/open-files.ts';
-import { fileObjectStore } from '../../src/index.ts';
+import { fileObjectStore, type ObjectStore } from '../../src/index.ts';
 import { bytesOf, failure, temporaryDirectory } from '../fixture.ts';
 
 const DESCRIPTORS = '/proc/self/fd';
@@ -134,5 +134,43 @@ describe.runIf(existsSync(DESCRIPTORS))('files are open', () => {
     expect(await Promise.all(reads)).toEqual(reads.map(() => bytesOf('234')));
     await comesTo(0);
     expect(clock.pending).toBe(0);
+  });
+});
+
+describe('a range is there at once', () => {
+  // A machine that has held up two reads makes the next ones pause.
+  const peeked = (store: ObjectStore): Promise<void> =>
+    vi.waitFor(() => expect(store.peek?.('k', 2, 3)).toEqual(bytesOf('234')), { timeout: 10_000 });
+
+  test('if it was read before, and counts as a get', async () => {
+    const { store } = await newScene();
+    await peeked(store);
+    expect(store.counters).toMatchObject({ gets: 2, bytesGot: 6 });
+  });
+
+  test('not if only others of its blob were: they may lie on the disk alone', async () => {
+    const { store } = await newScene();
+    await store.put('large', new Uint8Array(100_000));
+    await store.get('large', PART);
+    expect(store.peek?.('large', 50_000, 3)).toBeUndefined();
+  });
+
+  test('again as soon as its file is', async () => {
+    const { store, clock, comesTo } = await newScene();
+    await store.put('k', bytesOf('0123456789'.repeat(1000)));
+    await store.get('k', PART);
+    await clock.advance(KEPT_MS);
+    await comesTo(0);
+    expect(store.peek?.('k', 2, 3)).toBeUndefined();
+    await store.get('k', { offset: 9000, length: 3 });
+    await peeked(store);
+  });
+
+  test('not if its file was cut, nor once the store is closed', async () => {
+    const { store, path } = await newScene();
+    truncateSync(path, 4);
+    expect(store.peek?.('k', 2, 3)).toBeUndefined();
+    await store.close();
+    expect(store.peek?.('k', 2, 1)).toBeUndefined();
   });
 });
