@@ -25,7 +25,7 @@ export function damagingObjects(
   };
 }
 
-/** Returns the file system of the machine on the time of `clock`. By chance a read has a bit changed, and a write fails halfway. */
+/** Returns the file system of the machine on the time of `clock`, which has half of the pages at hand. By chance a read has a bit changed, and a write fails halfway. */
 export function rottingFiles(clock: Clock, random: Random, chance: number): CacheFileSystem {
   const later = async <T>(call: () => T): Promise<T> => {
     await clock.sleep(randomFraction(random));
@@ -34,13 +34,14 @@ export function rottingFiles(clock: Clock, random: Random, chance: number): Cach
   return {
     async open(path, flags) {
       const descriptor = await later(() => fs.openSync(path, flags));
+      const read = (target: Uint8Array, position: number): number => {
+        const bytes = fs.readSync(descriptor, target, 0, target.length, position);
+        if (bytes > 0 && happens(random, chance)) flipBit(random, target.subarray(0, bytes));
+        return bytes;
+      };
       return {
-        read: (target, position) =>
-          later(() => {
-            const bytes = fs.readSync(descriptor, target, 0, target.length, position);
-            if (bytes > 0 && happens(random, chance)) flipBit(random, target.subarray(0, bytes));
-            return bytes;
-          }),
+        read: (target, position) => later(() => read(target, position)),
+        peek: (target, position) => isHeads(random) && read(target, position) === target.length,
         write: (bytes, position) =>
           later(() => {
             if (!happens(random, chance)) return fs.writeSync(descriptor, bytes, 0, bytes.length, position);

@@ -44,6 +44,19 @@ export function observedObjects(store: ObjectStore, metrics: Metrics): ObjectSto
         () => store.get(key, options),
         (bytes) => ({ key, keys: 1, bytes: bytes?.length ?? 0 }),
       ),
+    peek:
+      store.peek &&
+      ((key, offset, length, allocate) => {
+        const began = metrics.clock.monotonic();
+        const bytes = store.peek?.(key, offset, length, allocate);
+        if (bytes !== undefined)
+          note(metrics, 'objectGet', metrics.clock.monotonic() - began, undefined, () => ({
+            key,
+            keys: 1,
+            bytes: length,
+          }));
+        return bytes;
+      }),
     head: (key, options) =>
       observed(
         metrics,

@@ -174,6 +174,16 @@ export class Lookup {
     }
   }
 
+  /** As {@link load}, at once, if the last step was blocked on a block that is at hand. Tells whether it was. */
+  loadAtOnce(): boolean {
+    const cursor = this.#cursor;
+    const step = cursor?.peekKey();
+    if (cursor === undefined || step === undefined) return false;
+    this.#step = step;
+    this.#reads += this.#target?.known?.costs.readsOf(cursor.block) ?? 0;
+    return true;
+  }
+
   /**
    * Returns what the key resolves to, BLOCKED if range deletes must be loaded first, or `undefined` if it is absent.
    */

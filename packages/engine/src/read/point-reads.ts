@@ -1,12 +1,12 @@
 /**
  * The read of one key in one state of its shard, by the cheapest way that answers.
  *
- *     known rows ──▶ plain lookup ──▶ lookup in memory ──▶ lookup that loads
+ *     known rows ──▶ plain lookup ──▶ lookup that does not wait ──▶ lookup that loads
  *
  * Invariants:
  * - Every way comes to the same value, and to the same timestamp where that is asked for.
  */
-import { type Hash64, hashBytes } from '@clortho/base';
+import { type Hash64, hashBytes, isClorthoError } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import { type FamilyFiles, NO_FILES, type ShardState } from '@clortho/manifest';
 import { BLOCKED, NEVER, ROW } from '@clortho/sst';
@@ -19,13 +19,16 @@ import { Lookup, LookupTarget } from './lookup.ts';
 import { GETS_IN_FLIGHT_MAX } from './lookups.ts';
 import { INDEXED, PlainLookup } from './plain-lookup.ts';
 import { expiredUpTo, hasExpired, NO_FLOOR, type ReadTime } from './read-time.ts';
-import { NOT_RESIDENT, peekLookup, runLookup, type UseFound } from './run-lookup.ts';
+import { NOT_RESIDENT, peekResolved, runLookup, type UseFound } from './run-lookup.ts';
 import { checkHorizon, latestTime, mayExpire, timeOf } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
 
 /** What memory has to say of a key: its value, that it has none, or nothing. */
 export type Peeked = OwnBytes | undefined | typeof NOT_RESIDENT;
+
+/** What a read that cannot wait may look at: the memory of the process, or also blocks of files that the system has at hand. */
+export type Reach = 'memory' | 'files';
 
 /** The visible version of a key; the value is a copy. */
 export interface FoundVersion {
@@ -67,7 +70,14 @@ export class PointReads {
   }
 
   /** The read that is made most, as of a settled time or of the newest state: what is known is told without anything being allocated but the value. */
-  peek(state: ShardState, family: Family, key: Uint8Array, asOf: number | undefined, now: number): Peeked {
+  peek(
+    state: ShardState,
+    family: Family,
+    key: Uint8Array,
+    asOf: number | undefined,
+    now: number,
+    reach: Reach,
+  ): Peeked {
     if (asOf !== undefined) checkHorizon(state, family, asOf);
     const hash = this.#hash;
     hashBytes(key, 0, key.length, hash);
@@ -82,7 +92,7 @@ export class PointReads {
     if (row === null) return undefined;
     if (row !== undefined) return valueOfWords(row.words, row.valueStart, row.valueEnd);
     this.#doubt = KNOWN_IN_A_ROW;
-    return this.#search(this.target(state, family, asOf, now), key, hash);
+    return this.#search(this.target(state, family, asOf, now), key, hash, reach);
   }
 
   /** Returns what a lookup reads where {@link peek} has no answer. */
@@ -124,13 +134,13 @@ export class PointReads {
     }
   }
 
-  #search(target: LookupTarget, key: Uint8Array, hash: Hash64): Peeked {
+  #search(target: LookupTarget, key: Uint8Array, hash: Hash64, reach: Reach): Peeked {
     const { known, turns } = this.#context;
     const writtenUpTo = known.writtenUpTo(target.files, hash);
     turns.noteFiles(target.files.delta.length);
     const isPlain = target.time.latest && target.family.record.kind === 'kv';
     const value = isPlain ? this.#searchPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
-    if (value === NOT_RESIDENT) return this.#searchVersions(target, key, hash, writtenUpTo);
+    if (value === NOT_RESIDENT) return this.#searchVersions(target, key, hash, writtenUpTo, reach);
     if (value === undefined) known.noteAbsent(target, key, hash);
     else turns.noteValue(value.length);
     return value;
@@ -160,14 +170,34 @@ export class PointReads {
     }
   }
 
-  #searchVersions(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number): Peeked {
+  #searchVersions(
+    target: LookupTarget,
+    key: Uint8Array,
+    hash: Hash64,
+    writtenUpTo: number,
+    reach: Reach,
+  ): Peeked {
     const lookup = this.#spare.pop() ?? new Lookup();
     try {
-      return peekLookup(lookup, target, key, hash, writtenUpTo, this.toValue);
+      lookup.start(target, key, hash, writtenUpTo);
+      while (lookup.step() === BLOCKED)
+        if (reach === 'memory' || !this.#loadAtOnce(lookup)) return NOT_RESIDENT;
+      return peekResolved(lookup, target, key, this.toValue);
     } finally {
       lookup.end();
       this.#keep(lookup);
     }
+  }
+
+  #loadAtOnce(lookup: Lookup): boolean {
+    try {
+      if (!lookup.loadAtOnce()) return false;
+    } catch (error) {
+      if (isClorthoError(error, 'CLORTHO_CORRUPT')) return false; // The lookup that loads knows when to start over.
+      throw error;
+    }
+    this.#context.turns.noteRead();
+    return true;
   }
 
   /** Keeps a lookup that has ended for the next read. */

@@ -40,7 +40,14 @@ import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { LookupTarget } from './lookup.ts';
 import { Lookups, resolvingTo } from './lookups.ts';
-import { type FoundVersion, filesOf, type Peeked, type PointReads, toVersion } from './point-reads.ts';
+import {
+  type FoundVersion,
+  filesOf,
+  type Peeked,
+  type PointReads,
+  type Reach,
+  toVersion,
+} from './point-reads.ts';
 import { RangeScan, type ScanSource, type ScanStart } from './range-scan.ts';
 import { checkStillKept, readHistory } from './read-history.ts';
 import { NOT_RESIDENT } from './run-lookup.ts';
@@ -122,7 +129,7 @@ export class Reader {
     const bytes = keyBytes(key);
     const turn = this.#context.turns.wait(1);
     if (turn !== undefined) return this.#getAfter(turn, heldKeyBytes(key, bytes), ownedRead(options));
-    const found = this.#find(bytes, options.family, options);
+    const found = this.#find(bytes, options.family, options, 'files');
     return found === NOT_RESIDENT ? this.#load(heldKeyBytes(key, bytes), ownedRead(options)) : found;
   }
 
@@ -190,7 +197,7 @@ export class Reader {
   /** Returns the newest value if memory can answer, else NOT_RESIDENT. */
   peek(key: Bytes, familyName: string | undefined): Peeked {
     if (this.#context.turns.refreshed !== undefined) return NOT_RESIDENT;
-    return this.#find(keyBytes(key), familyName, NO_OPTIONS);
+    return this.#find(keyBytes(key), familyName, NO_OPTIONS, 'memory');
   }
 
   /**
@@ -219,7 +226,7 @@ export class Reader {
     const pace = new Pace(clock, KEYS_PER_LOOK);
     for (const [index, key] of all.entries()) {
       const state = stateOf(start.view, key);
-      const found = this.#points.peek(state, family, key, start.timestamp, now);
+      const found = this.#points.peek(state, family, key, start.timestamp, now, 'memory');
       if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, filesOf(state, family))))
         return this.#loadMany(new KeyList(all), ownedRead(options), turns.goOn(all.length));
       values[index] = found;
@@ -288,17 +295,22 @@ export class Reader {
     );
   }
 
-  /** Returns what `get` would if memory can answer, else NOT_RESIDENT. */
-  #find(key: Uint8Array, familyName: string | undefined, { asOf, atLeast }: ReadOptions): Peeked {
+  /** Returns what `get` would if that takes no wait, else NOT_RESIDENT. */
+  #find(
+    key: Uint8Array,
+    familyName: string | undefined,
+    { asOf, atLeast }: ReadOptions,
+    reach: Reach,
+  ): Peeked {
     if (atLeast !== undefined) return NOT_RESIDENT;
     const family = this.#context.family(familyName);
     const view = this.#context.source.view();
     const state = stateOf(view, key);
     const now = this.#nowOf(family);
-    if (asOf === undefined) return this.#points.peek(state, family, key, undefined, now);
+    if (asOf === undefined) return this.#points.peek(state, family, key, undefined, now, reach);
     const timestamp = this.#timestampNow(asOf, view);
     if (timestamp === undefined || timestamp > settledTimestamp(state.head)) return NOT_RESIDENT;
-    return this.#points.peek(state, family, key, timestamp, now);
+    return this.#points.peek(state, family, key, timestamp, now, reach);
   }
 
   async #beginScanLater(options: ScanOptions, interval: KeyInterval): Promise<RangeScan> {
@@ -310,7 +322,7 @@ export class Reader {
 
   async #getAfter(turn: Promise<void>, key: Uint8Array, options: ReadOptions): Promise<OwnBytes | undefined> {
     await abortable(turn, options.signal);
-    const found = this.#find(key, options.family, options);
+    const found = this.#find(key, options.family, options, 'files');
     return found === NOT_RESIDENT ? this.#load(key, options) : found;
   }
 
@@ -326,7 +338,7 @@ export class Reader {
         const state = stateOf(settled?.view ?? view, key);
         // Memory was not asked yet.
         if (options.atLeast !== undefined || (settled !== undefined && settled.view !== view)) {
-          const found = this.#points.peek(state, family, key, settled?.timestamp, now);
+          const found = this.#points.peek(state, family, key, settled?.timestamp, now, 'memory');
           if (found !== NOT_RESIDENT) return found;
         }
         const target = this.#points.target(state, family, settled?.timestamp, now);
@@ -354,7 +366,7 @@ export class Reader {
         keys,
         (key, place) => {
           const state = stateOf(asOf.view, key);
-          const found = this.#points.peek(state, family, key, asOf.timestamp, now);
+          const found = this.#points.peek(state, family, key, asOf.timestamp, now, 'memory');
           if (found === NOT_RESIDENT) return this.#points.target(state, family, asOf.timestamp, now);
           values[place] = found;
           return undefined;

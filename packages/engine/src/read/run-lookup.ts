@@ -1,5 +1,4 @@
 /** Running a lookup to its end: at once where memory can answer, else with loads in between. */
-import { type Hash64 } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import { BLOCKED } from '@clortho/sst';
 import type { Lookup, LookupTarget } from './lookup.ts';
@@ -11,20 +10,13 @@ export const NOT_RESIDENT: unique symbol = Symbol('not resident');
 /** What is made of a version that was found. */
 export type UseFound<T> = (resolved: Resolved, target: LookupTarget, key: Uint8Array) => T;
 
-/**
- * Returns what `use` makes of the found version, `undefined` if absent, or NOT_RESIDENT. Loads nothing. For `hash` and `writtenUpTo` see
- * {@link Lookup.start}.
- */
-export function peekLookup<T>(
+/** Ends a lookup that has all its versions, without loading anything: returns as {@link runLookup} does, or NOT_RESIDENT. */
+export function peekResolved<T>(
   lookup: Lookup,
   target: LookupTarget,
   key: Uint8Array,
-  hash: Hash64,
-  writtenUpTo: number,
   use: UseFound<T>,
 ): T | undefined | typeof NOT_RESIDENT {
-  lookup.start(target, key, hash, writtenUpTo);
-  if (lookup.step() === BLOCKED) return NOT_RESIDENT;
   const resolved = lookup.resolve();
   return resolved === BLOCKED ? NOT_RESIDENT : endLookup(lookup, resolved, target, key, use);
 }

@@ -135,6 +135,11 @@ export class Turns {
     if (bytes >= BYTES_PER_LOOK) this.#noteLong();
   }
 
+  /** Counts a block that was read from a file without a wait. */
+  noteRead(): void {
+    this.#noteLong();
+  }
+
   /** Counts a lookup that may ask every one of so many files. */
   noteFiles(files: number): void {
     if (files >= FILES_PER_LOOK) this.#noteLong();

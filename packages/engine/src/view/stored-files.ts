@@ -3,6 +3,7 @@
  *
  *     read       for readers   disk ── else ──▶ GET of whole pages, which stay on disk
  *     readNear   for one row   disk, or a GET from a folder ── else nothing
+ *     peek       for one row   the same without a wait, of what was read lately
  *     readOnce   for merges    disk ── else ──▶ GET of the range, which stays nowhere
  *     keep       what was just written: to disk, when there is time
  *
@@ -42,7 +43,10 @@ export class VanishedFile extends ClorthoError {
 /** What stored files need. */
 export interface StoredFilesContext {
   readonly objects: ObjectStore;
-  /** Whether the store has opened it. One of the caller's may keep the answers of a store that it wraps, so it is given no memory that is used again. */
+  /**
+   * Whether the store has opened it. One of the caller's may keep the answers of a store that it wraps, so it is given no memory that is used again; and
+   * it may have the `peek` of that store beside a `get` of its own, so it is not asked that.
+   */
   readonly isOwn?: boolean | undefined;
   /** The id of the store. */
   readonly store: string;
@@ -150,7 +154,16 @@ export class StoredFiles {
       : undefined;
   }
 
-  /** Hears that nobody looks at what {@link readNear} returned any more. */
+  /** As {@link readNear}, at once, if that takes no waiting. */
+  peek(file: StoredFile, offset: number, length: number): Uint8Array | undefined {
+    const { objects, disk, isOwn } = this.#context;
+    if (file.content !== undefined || this.#close.signal.aborted) return undefined;
+    const { allocate } = this.#spare;
+    if (disk !== undefined) return this.#diskFor(file)?.peek(this.#cached(file), offset, length, allocate);
+    return isOwn === true ? objects.peek?.(objectKey(file.id), offset, length, allocate) : undefined;
+  }
+
+  /** Hears that nobody looks at what {@link readNear} or {@link peek} returned any more. */
   done(bytes: Uint8Array): void {
     this.#spare.release(bytes);
   }

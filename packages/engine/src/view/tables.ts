@@ -475,6 +475,11 @@ export class Tables implements Shareholder {
         onRead?.();
         return files.readNear(file, offset, length, signal);
       },
+      peek: (offset, length) => {
+        const found = files.peek(file, offset, length);
+        if (found !== undefined) onRead?.();
+        return found;
+      },
       done: (bytes) => files.done(bytes),
       mayReadEarly: () => files.mayReadEarly,
       distrust: () => files.distrust(file),

@@ -12,8 +12,9 @@ import type { Block } from '../block/block.ts';
 import { decodeBlock } from '../block/decode-block.ts';
 import { pickVersions } from '../block/pick-versions.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
+import { none } from '../codec/none.ts';
 import { integerAt } from '../column/integers.ts';
-import { decodeStoredBlock } from '../file/stored-block.ts';
+import { codecIdOf, decodeStoredBlock } from '../file/stored-block.ts';
 import { BLOCKS_MAX } from '../limits.ts';
 import type { Row } from '../row.ts';
 import type { BlockCache, CachePlace } from './block-cache.ts';
@@ -106,13 +107,36 @@ export class BlockReader {
     throwIfAborted(signal);
     if (this.#cache === undefined) return this.read(ordinal, ordinal + 1, signal);
     if (this.#source?.readNear === undefined) return undefined;
+    if (this.isWanted(ordinal)) return undefined;
     const { index } = this.#tail;
-    const { firstBlock, rawBytes } = index.partitionOf(ordinal);
-    const weight = integerAt(rawBytes, ordinal - firstBlock);
-    if (this.#cache.admits?.(this.#firstCacheKey + ordinal, weight) !== false) return undefined;
     const offset = index.offsetAt(ordinal);
     const reading = this.#source.readNear(offset, index.endAt(ordinal) - offset, signal);
     return reading && abortable(reading, signal);
+  }
+
+  /** Returns a block as it is stored, for {@link pick} or {@link adopt}, if the source has it at hand. */
+  peek(ordinal: number): Uint8Array | undefined {
+    if (this.#source?.peek === undefined) return undefined;
+    const { index } = this.#tail;
+    const offset = index.offsetAt(ordinal);
+    return this.#source.peek(offset, index.endAt(ordinal) - offset);
+  }
+
+  /** Tells whether the cache would take a block that was missed. It remembers that it was asked. */
+  isWanted(ordinal: number): boolean {
+    if (this.#cache === undefined) return false;
+    const { firstBlock, rawBytes } = this.#tail.index.partitionOf(ordinal);
+    const weight = integerAt(rawBytes, ordinal - firstBlock);
+    return this.#cache.admits?.(this.#firstCacheKey + ordinal, weight) !== false;
+  }
+
+  /** As {@link keep}, of a block as it is stored, and is {@link done} with that. */
+  adopt(ordinal: number, stored: Uint8Array): Block {
+    // One that is not compressed would be a view of it.
+    const own = codecIdOf(stored) === none.id ? copyBytes(stored) : stored;
+    const block = this.keep(ordinal, own, this.#tail.index.offsetAt(ordinal));
+    this.done(stored);
+    return block;
   }
 
   /** Returns what {@link pickVersions} does of a block as it is stored, and is {@link done} with that. */

@@ -10,6 +10,8 @@ export interface SstSource {
     length: number,
     signal?: AbortSignal,
   ): Promise<Uint8Array | undefined> | undefined;
+  /** As {@link read}, at once, where that takes no waiting; else `undefined`. */
+  peek?(offset: number, length: number): Uint8Array | undefined;
   /** Tells whether a read may be begun now that is not needed yet; by default it may. */
   mayReadEarly?(): boolean;
   /** Told that bytes which it returned are damaged: a source that keeps copies forgets them, and reads again. */

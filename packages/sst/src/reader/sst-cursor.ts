@@ -21,7 +21,7 @@
  * - After {@link END} the cursor stands before the first or after the last row: a move the other way comes back.
  * - A load that a move or a release has overtaken moves nothing.
  */
-import { ClorthoError, EMPTY_BYTES, type KeyInterval, systemClock } from '@clortho/base';
+import { ClorthoError, EMPTY_BYTES, type KeyInterval, systemClock, throwIfAborted } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import { nextNeeded, previousNeeded } from '../block/versions.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
@@ -251,6 +251,9 @@ export class SstCursor implements BlockCursor {
    * operand: {@link next} may come to {@link END} behind those. A block that nobody would keep is not decoded for them.
    */
   async loadKey(signal?: AbortSignal): Promise<Step> {
+    throwIfAborted(signal);
+    const peeked = this.peekKey();
+    if (peeked !== undefined) return peeked;
     const [ordinal, key] = [this.#wishOrdinal, this.#wishKey];
     const isInBlock = this.#waiting && !this.#index.nextBeginsWith(ordinal, key);
     const reading = isInBlock ? this.#blocks.readPassing(ordinal, signal) : undefined;
@@ -264,11 +267,18 @@ export class SstCursor implements BlockCursor {
     }
     if (stored === undefined || this.awaitedBlock !== ordinal || this.#wishKey !== key)
       return this.load(signal);
-    const versions = this.#blocks.pick(ordinal, stored, key, this.#wishTimestamp);
-    this.#leave(this.#endBlock);
-    this.#waiting = false;
-    this.#picked = versions.reverse();
-    return this.#showPicked(versions.pop());
+    return this.#pick(stored);
+  }
+
+  /** As {@link loadKey}, at once, if the source has the block at hand; else `undefined`, and the cursor stays blocked. */
+  peekKey(): Step | undefined {
+    const ordinal = this.#wishOrdinal;
+    const stored = this.#waiting && this.#loads === 0 ? this.#blocks.peek(ordinal) : undefined;
+    if (stored === undefined) return undefined;
+    if (!this.#index.nextBeginsWith(ordinal, this.#wishKey) && !this.#blocks.isWanted(ordinal))
+      return this.#pick(stored);
+    this.#enter(ordinal, this.#blocks.adopt(ordinal, stored));
+    return this.#arrive(ordinal, this.#wish);
   }
 
   /** Lets it hold and ask for so many bytes at most, half of them in one read, until the cursor is released: for one of many that are merged. With `within`, which is borrowed as long, it reads no more than a block ahead beyond those keys. */
@@ -481,6 +491,15 @@ export class SstCursor implements BlockCursor {
     this.valueStart = block.valueStartAt(row);
     this.valueEnd = block.valueStartAt(row + 1);
     return ROW;
+  }
+
+  /** Takes the versions of the key that was sought out of the block that it waits for, as that is stored. */
+  #pick(stored: Uint8Array): Step {
+    const versions = this.#blocks.pick(this.#wishOrdinal, stored, this.#wishKey, this.#wishTimestamp);
+    this.#leave(this.#endBlock);
+    this.#waiting = false;
+    this.#picked = versions.reverse();
+    return this.#showPicked(versions.pop());
   }
 
   #showPicked(row: Row | undefined): Step {

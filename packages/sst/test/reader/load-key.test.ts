@@ -85,6 +85,31 @@ it('finds the versions of a key wherever bundles and blocks end', async () => {
   );
 });
 
+it('finds them as well where the source has blocks at hand, in memory that it uses again', async () => {
+  const file = fc.record({
+    rows: fc.oneof(rowsArbitrary(), longHistories),
+    blockBytes: fc.constantFrom(64, 300, 32_768),
+    codec: fc.constantFrom('none', 'lz4', 'deflate'),
+  });
+  const coin = fc.infiniteStream(fc.boolean());
+  await fc.assert(
+    fc.asyncProperty(file, coin, async ({ rows, ...options }, coins) => {
+      const { bytes } = encodeSst(rows, options);
+      const toss = (): boolean => coins.next().value === true;
+      const source: SstSource = {
+        read: sourceOf(bytes).read,
+        peek: (offset, length) => (toss() ? bytes.slice(offset, offset + length) : undefined),
+        done: (used) => void used.fill(0xff),
+      };
+      const cache = { ...mapCache(), admits: toss };
+      const sst = await Sst.open(source, { size: bytes.length, cache: { cache, file: 0 } });
+      for (const { key } of [...rows, ...rows])
+        expect(await versionsIn(sst, key, NEVER)).toEqual(wantedOf(rows, key, NEVER));
+    }),
+    { numRuns: 150 },
+  );
+});
+
 it('of a damaged block, refuses it or has what decoding has', () => {
   const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 3 });
   const some = rowsArbitrary(40).filter((rows) => rows.length > 0);
@@ -167,6 +192,26 @@ it.each([
   const { sst, reads, cache } = await opened(plainFile(), near);
   expect((await sst.get(KEY))?.value).toEqual(Uint8Array.of(50));
   expect([reads.length, cache.blocks.size]).toEqual([1, 1]);
+});
+
+it('takes a block that is at hand at once, and keeps it only if the cache admits it', async () => {
+  const bytes = plainFile();
+  const scene = { isAtHand: false, admits: false };
+  const source: SstSource = {
+    read: sourceOf(bytes).read,
+    peek: (offset, length) => (scene.isAtHand ? bytes.slice(offset, offset + length) : undefined),
+  };
+  const cache = { ...mapCache(), admits: () => scene.admits };
+  const sst = await Sst.open(source, { size: bytes.length, cache: { cache, file: 0 } });
+  const outcome = (change: Partial<typeof scene>) => {
+    Object.assign(scene, change);
+    const cursor = sst.cursor();
+    return [cursor.seek(KEY), cursor.peekKey(), cursor.valueBytes[cursor.valueStart], cache.blocks.size];
+  };
+  expect(outcome({})).toEqual([BLOCKED, undefined, undefined, 0]);
+  expect(outcome({ isAtHand: true })).toEqual([BLOCKED, ROW, 50, 0]);
+  expect(outcome({ admits: true })).toEqual([BLOCKED, ROW, 50, 1]);
+  expect(outcome({})).toEqual([ROW, undefined, 50, 1]);
 });
 
 it('checks the checksum, and tells the source of damage', async () => {
