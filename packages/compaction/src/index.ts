@@ -4,6 +4,7 @@ export { type FilterReference, loadFilter } from './filter/load-filter.ts';
 export { filteredAt, type RowFilter } from './filter/row-filter.ts';
 export { type ExecuteOptions, executeMerge } from './merge/execute-merge.ts';
 export {
+  type DraftedOutput,
   type MergeIo,
   type MergeJob,
   type MergeOutput,
@@ -11,6 +12,7 @@ export {
   type MergeProgress,
   type MergeResult,
   type MergeRunOptions,
+  type OutputDraft,
   TARGET_FILE_BYTES,
 } from './merge/merge-job.ts';
 export { absoluteReference, loadExport, type ModuleReference } from './module/load-export.ts';

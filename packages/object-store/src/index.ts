@@ -4,6 +4,7 @@ export { checkKey, compareKeys, isKey, KEY_BYTES_MAX } from './key.ts';
 export { type MemoryObjectStoreOptions, memoryObjectStore } from './memory/memory-object-store.ts';
 export type {
   CallOptions,
+  Draft,
   GetOptions,
   ListOptions,
   ObjectCounters,

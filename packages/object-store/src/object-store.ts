@@ -48,6 +48,20 @@ export type PeekRange = (
   allocate?: GetOptions['allocate'],
 ) => Uint8Array | undefined;
 
+/** An empty file that is to become a blob. It ends with the first call of one of its methods, or with its store. */
+export interface Draft {
+  /** Any thread may open it and write to it, until the draft ends. Only the store creates, renames and removes it. */
+  readonly path: string;
+  /**
+   * Stores what was written as `put` does, without reading it. Whatever comes of that, the draft is gone.
+   *
+   * @throws {ClorthoError} `CLORTHO_CORRUPT` unless the file has so many `bytes`; `CLORTHO_CLOSED` if the draft has ended; as `put` does.
+   */
+  publish(key: string, bytes: number, options?: CallOptions): Promise<void>;
+  /** Removes it, unless it has ended. Never rejects. */
+  discard(): Promise<void>;
+}
+
 /** Options of {@link ObjectStore.list}. */
 export interface ListOptions extends CallOptions {
   /** List only keys above this one. */
@@ -98,6 +112,14 @@ export interface ObjectStore {
    *   and is not created implicitly; `CLORTHO_OUTCOME_UNKNOWN` with `ifAbsent` if it may or may not have landed.
    */
   put(key: string, bytes: Uint8Array, options?: PutOptions): Promise<void>;
+
+  /**
+   * Returns a file for a blob whose bytes are made on another thread, and need not come to this one. A store that wraps another need not pass
+   * this on, and must not if it changes bytes.
+   *
+   * @throws {ClorthoError} as {@link put} does.
+   */
+  readonly draft?: (() => Promise<Draft>) | undefined;
 
   /**
    * Returns the bytes of a blob, as a copy that the caller owns.

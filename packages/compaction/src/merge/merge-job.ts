@@ -54,6 +54,21 @@ export interface MergeOutput extends MergeOutputFacts {
   readonly chunks: readonly Uint8Array[];
 }
 
+/** A finished output that a worker has written to a file. */
+export interface DraftedOutput extends MergeOutputFacts {
+  /** A copy of its last `FOOTER_BYTES`. */
+  readonly footer: Uint8Array;
+}
+
+/** An empty file for one output. Its last bytes are not flushed when it is handed back. */
+export interface OutputDraft {
+  readonly path: string;
+  /** Receives the output, in place of {@link MergeIo.emit}. */
+  emit(output: DraftedOutput): Promise<void>;
+  /** Is called in the end, whether it got an output or not. Must not reject. */
+  discard(): Promise<void>;
+}
+
 /** Where the bytes of a merge come from and go to. */
 export interface MergeIo {
   /** Returns the bytes of an input. Called once or more per file. */
@@ -65,6 +80,11 @@ export interface MergeIo {
    * chunks of the output that nobody reads any more: their memory is taken for the next file, and they are empty then.
    */
   readonly emit: (output: MergeOutput) => Promise<void> | Promise<readonly Uint8Array[]>;
+  /**
+   * Returns a file that a worker writes an output above 1 MiB to by itself. Bytes that come to the caller's thread, if only to be stored, make V8 collect
+   * all garbage there for every 8 MB. Where this or writing fails, the output goes to {@link emit}.
+   */
+  readonly draft?: (() => Promise<OutputDraft>) | undefined;
 }
 
 /** How far a merge has come. */

@@ -1,15 +1,15 @@
 /**
- * The worker's side: executes one merge, with all input and output through the caller's thread.
+ * The worker's side: executes one merge, with input and output through the caller's thread, but for the bytes of drafts.
  *
  * Loaded by the pool from the built package, through `merge-worker-entry.cts`.
  */
-import type { MessagePort } from 'node:worker_threads';
 import { abortedError, freeMemory, systemClock, throwIfAborted } from '@clortho/base';
-import { SparePieces } from '@clortho/sst';
+import { FOOTER_BYTES, SparePieces } from '@clortho/sst';
 import { executeMerge } from '../merge/execute-merge.ts';
-import type { MergeIo, MergeProgress } from '../merge/merge-job.ts';
+import type { MergeIo, MergeOutputFacts, MergeProgress } from '../merge/merge-job.ts';
 import { bytesOf } from '../strategy/runs.ts';
 import {
+  type Answer,
   type CallerMessage,
   encodeError,
   RemoteError,
@@ -17,6 +17,7 @@ import {
   type WorkerOutcome,
   type WorkerTask,
 } from './wire.ts';
+import { writeDraft } from './write-draft.ts';
 
 /** Merges that share a thread take turns. Writers may be waiting for a small one, so its turns are the longer ones. */
 const SMALL_BYTES = 8 * 1024 * 1024;
@@ -26,6 +27,9 @@ const LARGE_SLICE_MS = 2;
 /** Large merges come one after the other, or seldom: the memory of their outputs waits so long for the next. */
 const SPARE_MS = 500;
 
+/** The caller may have a use for the bytes of smaller outputs, which weigh little. */
+const DRAFTED_BYTES_MIN = 1024 * 1024;
+
 const smallSpare = new SparePieces();
 const largeSpare = new SparePieces();
 let largeMerges = 0;
@@ -34,7 +38,7 @@ let largeMerges = 0;
 export async function mergeInWorker(task: WorkerTask | undefined): Promise<WorkerOutcome | undefined> {
   if (task === undefined) return undefined;
   const { job, port } = task;
-  const caller = callerThread(port);
+  const caller = callerThread(task);
   const isLarge = bytesOf(job.plan.inputs) > SMALL_BYTES;
   if (isLarge) largeMerges += 1;
   try {
@@ -66,11 +70,11 @@ interface CallerThread {
 }
 
 interface Pending {
-  resolve(bytes: readonly Uint8Array[]): void;
+  resolve(answer: Answer): void;
   reject(error: Error): void;
 }
 
-function callerThread(port: MessagePort): CallerThread {
+function callerThread({ port, hasDrafts }: WorkerTask): CallerThread {
   const pending = new Map<number, Pending>();
   const controller = new AbortController();
   let calls = 0;
@@ -82,32 +86,42 @@ function callerThread(port: MessagePort): CallerThread {
   port.on('message', (message: CallerMessage) => {
     const waiting = pending.get(message.call);
     pending.delete(message.call);
-    if (message.type === 'done') waiting?.resolve(message.bytes);
+    if (message.type === 'done') waiting?.resolve(message);
     else waiting?.reject(new RemoteError(message.error));
   });
-  const call = (send: (call: number) => void): Promise<readonly Uint8Array[]> =>
+  const call = (send: (call: number) => void): Promise<Answer> =>
     new Promise((resolve, reject) => {
       throwIfAborted(controller.signal); // Nobody would answer.
       const id = calls++;
       pending.set(id, { resolve, reject });
       send(id);
     });
+  /** Tells whether the caller has got the output as a file. */
+  const isDrafted = async (facts: MergeOutputFacts, whole: Uint8Array): Promise<boolean> => {
+    const { path } = await call((id) => port.postMessage({ type: 'draft', call: id }));
+    if (path === undefined || !(await writeDraft(path, whole, controller.signal))) return false;
+    const output = { ...facts, footer: whole.slice(-FOOTER_BYTES) };
+    await call((id) => port.postMessage({ type: 'drafted', call: id, output }));
+    return true;
+  };
   const io: MergeIo = {
     open: ({ id: file }) => ({
       read: async (offset, length) => {
-        const [bytes] = await call((id) =>
+        const { bytes } = await call((id) =>
           port.postMessage({ type: 'read', call: id, file, offset, length }),
         );
-        return bytes as Uint8Array;
+        return bytes[0] as Uint8Array;
       },
       done: freeMemory,
     }),
-    emit: ({ chunks, ordinal, file, summary }) => {
+    emit: async ({ chunks, ordinal, file, summary }) => {
       const facts = { ordinal, file, summary };
       const whole = inOnePiece(chunks);
-      return call((id) =>
+      if (hasDrafts && whole.length > DRAFTED_BYTES_MIN && (await isDrafted(facts, whole))) return [whole];
+      const spent = await call((id) =>
         port.postMessage({ type: 'emit', call: id, facts, chunks: [whole] }, [whole.buffer as ArrayBuffer]),
       );
+      return spent.bytes;
     },
   };
   return { io, signal: controller.signal, send: (message) => port.postMessage(message) };

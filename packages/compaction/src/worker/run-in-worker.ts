@@ -5,7 +5,8 @@ import type { MergeIo, MergeJob, MergeResult, MergeRunOptions } from '../merge/m
 import type { CompactionFile } from '../strategy/compaction-file.ts';
 import type { KeyRange } from '../versions/clip-range-deletes.ts';
 import { NoThreads, type Threads } from './merge-threads.ts';
-import { type CallerMessage, decodeError, encodeError, type WorkerMessage } from './wire.ts';
+import type { CallerMessage, WorkerMessage } from './wire.ts';
+import { WorkerCalls } from './worker-calls.ts';
 
 /**
  * Has one of the threads execute a job that is plain data.
@@ -19,8 +20,7 @@ export async function runInWorker(
   { signal, onProgress }: MergeRunOptions,
 ): Promise<MergeResult> {
   const { port1: port, port2 } = new MessageChannel();
-  const failures = new Map<number, unknown>();
-  const inputs = new Map(job.plan.inputs.map((file) => [file.id, file]));
+  const calls = new WorkerCalls(job, io, signal);
   let refuse: (error: unknown) => void;
   const refused = new Promise<never>((_, reject) => {
     refuse = reject;
@@ -34,11 +34,12 @@ export async function runInWorker(
       }
       return;
     }
-    answer(message, inputs, io, signal, failures)
+    calls
+      .answer(message)
       .then((reply) => port.postMessage(reply, transfers(reply)))
       .catch(() => port.close());
   });
-  const task = threads.run({ job: detached(job), port: port2 });
+  const task = threads.run({ job: detached(job), port: port2, hasDrafts: io.draft !== undefined });
   try {
     const outcome = await abortable(Promise.race([refused, task.catch(throwDeath)]), signal);
     // Its last report may wait behind the outcome.
@@ -46,11 +47,11 @@ export async function runInWorker(
       if (rest.type === 'progress') onProgress?.(rest.progress);
     }
     if ('result' in outcome) return outcome.result;
-    const { call } = outcome.error;
-    throw call !== undefined && failures.has(call) ? failures.get(call) : decodeError(outcome.error);
+    throw calls.errorOf(outcome.error);
   } finally {
     // Tells a worker that is not done, or has not begun, to give up.
     port.close();
+    await calls.end();
   }
 }
 
@@ -67,36 +68,6 @@ function receive(port: MessagePort): WorkerMessage | undefined {
 
 function transfers(reply: CallerMessage): ArrayBuffer[] {
   return reply.type === 'done' ? reply.bytes.map(({ buffer }) => buffer as ArrayBuffer) : [];
-}
-
-/** Carries out a call of the worker. The original error stays here, to be thrown if the merge fails of it. */
-async function answer(
-  message: Exclude<WorkerMessage, { type: 'progress' }>,
-  inputs: ReadonlyMap<string, CompactionFile>,
-  io: MergeIo,
-  signal: AbortSignal | undefined,
-  failures: Map<number, unknown>,
-): Promise<CallerMessage> {
-  const { call } = message;
-  try {
-    if (message.type === 'emit') {
-      const spent = await io.emit({ ...message.facts, chunks: message.chunks });
-      return {
-        type: 'done',
-        call,
-        bytes: message.chunks.filter((chunk) => Array.isArray(spent) && spent.includes(chunk)),
-      };
-    }
-    const file = inputs.get(message.file);
-    if (file === undefined) throw new ClorthoError('CLORTHO_INVALID', `not an input: file=${message.file}`);
-    const bytes = await io.open(file).read(message.offset, message.length, signal);
-    // A small Buffer is part of memory that others use.
-    const isGiven = io.givesReads === true && bytes.length === bytes.buffer.byteLength;
-    return { type: 'done', call, bytes: [isGiven ? bytes : new Uint8Array(bytes)] };
-  } catch (error) {
-    failures.set(call, error);
-    return { type: 'failed', call, error: encodeError(error, call) };
-  }
 }
 
 /**

@@ -6,18 +6,27 @@
  *       │  ◀── done { call, bytes }                   │
  *       │  emit { call, facts, chunks }         ──▶   │  io.emit(…)
  *       │  ◀── done { call, bytes }  or  failed { … } │
+ *       │  draft { call }                       ──▶   │  io.draft()                     in place of emit, where the task says so
+ *       │  ◀── done { call, path }                    │
+ *       │  drafted { call, output }             ──▶   │  draft.emit(…)
  *       │  progress { … }                       ──▶   │
  *       │  ◀── (closes the port to abort)             │
  *
  * Invariants:
- * - Every read and emit is answered once, by `done` or `failed` with its `call`, unless the merge is aborted.
+ * - Every call is answered once, by `done` or `failed` with its `call`, unless the merge is aborted.
  * - Bytes of outputs are transferred in one piece, and come back the same way if they are spent. Bytes of inputs are transferred,
  *   too: a copy of them, unless the caller gives them away.
  * - Files are put together here and not on the caller's thread: one of 30 MB takes a tenth of a second.
  */
 import type { MessagePort } from 'node:worker_threads';
 import { ClorthoError, type ErrorCode, isClorthoError, isError } from '@clortho/base';
-import type { MergeJob, MergeOutputFacts, MergeProgress, MergeResult } from '../merge/merge-job.ts';
+import type {
+  DraftedOutput,
+  MergeJob,
+  MergeOutputFacts,
+  MergeProgress,
+  MergeResult,
+} from '../merge/merge-job.ts';
 
 /** An error as it crosses threads: structured cloning drops the code. */
 export interface WireError {
@@ -43,17 +52,29 @@ export type WorkerMessage =
       readonly facts: MergeOutputFacts;
       readonly chunks: readonly Uint8Array[];
     }
+  | { readonly type: 'draft'; readonly call: number }
+  | { readonly type: 'drafted'; readonly call: number; readonly output: DraftedOutput }
   | { readonly type: 'progress'; readonly progress: MergeProgress };
 
-/** To the worker. The bytes are what was read, or chunks of the output that are spent. */
+/** What a call came to. */
+export interface Answer {
+  /** What was read, or chunks of the output that are spent. */
+  readonly bytes: readonly Uint8Array[];
+  /** Of a draft; none if there is none to be had. */
+  readonly path?: string | undefined;
+}
+
+/** To the worker. */
 export type CallerMessage =
-  | { readonly type: 'done'; readonly call: number; readonly bytes: readonly Uint8Array[] }
+  | ({ readonly type: 'done'; readonly call: number } & Answer)
   | { readonly type: 'failed'; readonly call: number; readonly error: WireError };
 
 /** The task of a worker. */
 export interface WorkerTask {
   readonly job: MergeJob;
   readonly port: MessagePort;
+  /** Whether the caller may be asked for drafts. */
+  readonly hasDrafts: boolean;
 }
 
 /** What a task comes to; failures are data, so that their codes survive. */

@@ -7,14 +7,17 @@
  * - Outputs stay committable however long a merge takes: see `job-outputs.ts`.
  * - Inputs are read past the caches, from memory or disk where they are there: a merge reads every byte once. What had most
  *   of its inputs there goes to disk as well.
+ * - Large outputs that memory would not keep do not come to this thread, if the object store has drafts.
  */
 import { ClorthoError, copyBytes, isClorthoError } from '@clortho/base';
 import {
   bytesOf,
+  type DraftedOutput,
   type DropPlan,
   inputsOf,
   type MergeIo,
   type MergeJob,
+  type MergeOutputFacts,
   type MergePlan,
   type MergeResult,
   type MergeRunOptions,
@@ -35,6 +38,7 @@ import {
   shortenUpper,
   type Tier,
 } from '@clortho/manifest';
+import type { Draft, ObjectStore } from '@clortho/object-store';
 import type { Family } from '../catalog/family.ts';
 import { fileEntryOf } from '../commit/file-entry-of.ts';
 import type { HeadRoom } from '../commit/head-room.ts';
@@ -103,6 +107,13 @@ export async function runMerge(
     plan.inputs.some(({ content }) => content !== undefined) && bytesOf(plan.inputs) <= URGENT_BYTES_MAX;
   const spend = async (bytes: number, until: AbortSignal): Promise<unknown> =>
     isUrgent ? rate.charge(bytes) : rate.spend(bytes, until);
+  const emitDrafted = async (draft: Draft, output: DraftedOutput): Promise<void> => {
+    const { bytes } = output.summary;
+    await spend(bytes, signal);
+    const publish = (key: string): Promise<void> => draft.publish(key, bytes, { signal });
+    const entry = await outputs.addBy(publish, output.footer, (id) => entryOf(output, family, id), signal);
+    if (entry.tier !== 'history') await succession.add(entry, undefined);
+  };
   const io: MergeIo = {
     open: (file) => ({
       read: async (offset, length, until) => {
@@ -116,10 +127,10 @@ export async function runMerge(
       },
     }),
     givesReads: true,
-    emit: async ({ chunks, file, summary }) => {
-      const { tier, level, run: age, medianExpiry } = file;
-      const bounds = { lower: lowerBound(file.lower), upper: file.upper && shortenUpper(file.upper) };
-      const place = { family: family.record.number, tier, level, run: age, uniform: file.uniform };
+    draft: context.tables.wantsOutputsOf(plan) ? undefined : draftsOf(manifest.objects, emitDrafted),
+    emit: async (output) => {
+      const { chunks, summary } = output;
+      const { tier } = output.file;
       await spend(summary.bytes, signal);
       const [first] = chunks;
       const whole =
@@ -128,11 +139,7 @@ export async function runMerge(
       const content = whole.length <= headBytes ? copyBytes(whole) : undefined;
       headBytes -= content?.length ?? 0;
       const bytes = content ?? whole;
-      const entry = await outputs.add(
-        bytes,
-        (id) => fileWith(fileEntryOf(summary, { id, ...place }), { ...bounds, medianExpiry, content }),
-        signal,
-      );
+      const entry = await outputs.add(bytes, (id) => entryOf(output, family, id, content), signal);
       // The output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
       const isWanted = tier !== 'history' && 2 * bytesNear >= bytesRead;
       const isKept = isWanted && context.tables.keep(entry, bytes, bytesOf(kept), plan.inputs);
@@ -184,6 +191,30 @@ export async function runMerge(
     succession.end(committed);
     context.tables.forget(kept.filter(({ id }) => !committed.some((file) => file.id === id)));
   }
+}
+
+/** Returns the drafts of an object store, if it has any, for a merge. */
+function draftsOf(
+  { draft }: ObjectStore,
+  emit: (draft: Draft, output: DraftedOutput) => Promise<void>,
+): MergeIo['draft'] {
+  if (draft === undefined) return undefined;
+  return async () => {
+    const made = await draft();
+    return { path: made.path, emit: (output) => emit(made, output), discard: () => made.discard() };
+  };
+}
+
+function entryOf(
+  { file, summary }: MergeOutputFacts,
+  { record }: Family,
+  id: string,
+  content?: Uint8Array,
+): FileEntry {
+  const { tier, level, run, uniform, medianExpiry } = file;
+  const entry = fileEntryOf(summary, { id, family: record.number, tier, level, run, uniform });
+  const bounds = { lower: lowerBound(file.lower), upper: file.upper && shortenUpper(file.upper) };
+  return fileWith(entry, { ...bounds, medianExpiry, content });
 }
 
 /** Removes or moves files without reading them. Returns whether they were still where they had been. */

@@ -29,6 +29,9 @@ import { MERGE_LANE } from '../view/stored-files.ts';
 /** How many files are copied at a time: each is in memory as a whole. */
 const COPIES_MAX = 4;
 
+/** Returns the entry of a file under an id. */
+type EntryOf = (id: string) => FileEntry;
+
 /** An output under its newest id, and the floor when it got it. */
 interface Output {
   readonly entry: FileEntry;
@@ -56,11 +59,21 @@ export class JobOutputs {
   }
 
   /** Uploads a file, unless its entry has its content, and returns it as it is listed first. */
-  async add(bytes: Uint8Array, entryOf: (id: string) => FileEntry, signal: AbortSignal): Promise<FileEntry> {
+  add(bytes: Uint8Array, entryOf: EntryOf, signal: AbortSignal): Promise<FileEntry> {
+    const put = (key: string): Promise<void> => this.#manifest.objects.put(key, bytes, { signal });
+    return this.addBy(put, copyBytes(bytes.subarray(-FOOTER_BYTES)), entryOf, signal);
+  }
+
+  /** As {@link add}, of a file that ends with `footer`, and that `put` stores under a key. */
+  async addBy(
+    put: (key: string) => Promise<void>,
+    footer: Uint8Array,
+    entryOf: EntryOf,
+    signal: AbortSignal,
+  ): Promise<FileEntry> {
     const floor = this.#floor();
     const entry = entryOf(this.#manifest.ids.mint(floor));
-    const footer = copyBytes(bytes.subarray(-FOOTER_BYTES));
-    if (entry.content === undefined) await this.#manifest.objects.put(objectKey(entry.id), bytes, { signal });
+    if (entry.content === undefined) await put(objectKey(entry.id));
     await this.#inOrder.run(async () => {
       this.#outputs = [...this.#outputs, { entry, floor, footer }];
     });

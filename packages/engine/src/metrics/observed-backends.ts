@@ -4,7 +4,7 @@
  * Invariants:
  * - A call returns the promise of the backend: it is looked at from beside, and nobody waits longer for its answer.
  */
-import type { ObjectStore } from '@clortho/object-store';
+import type { Draft, ObjectStore } from '@clortho/object-store';
 import type { RegisterStore } from '@clortho/registers';
 import { errorText, type RequestMessage, requestChannel } from './channels.ts';
 import type { LatencyKind, Metrics } from './metrics.ts';
@@ -25,6 +25,7 @@ const REQUESTS: Readonly<Record<RequestKind, Pick<RequestMessage, 'target' | 'op
 
 /** Returns the view of an object store that is observed. Closing it closes the store. */
 export function observedObjects(store: ObjectStore, metrics: Metrics): ObjectStore {
+  const { draft } = store;
   return {
     name: store.name,
     counters: store.counters,
@@ -37,6 +38,7 @@ export function observedObjects(store: ObjectStore, metrics: Metrics): ObjectSto
         () => store.put(key, bytes, options),
         () => ({ key, keys: 1, bytes: bytes.length }),
       ),
+    draft: draft && (async () => observedDraft(await draft.call(store), metrics)),
     get: (key, options) =>
       observed(
         metrics,
@@ -100,6 +102,20 @@ export function observedRegisters(store: RegisterStore, metrics: Metrics): Regis
     list: (prefix, options) =>
       observedList(metrics, 'registerList', prefix, store.list(prefix, options), ({ value }) => value.length),
     close: () => store.close(),
+  };
+}
+
+function observedDraft(draft: Draft, metrics: Metrics): Draft {
+  return {
+    path: draft.path,
+    publish: (key, bytes, options) =>
+      observed(
+        metrics,
+        'objectPut',
+        () => draft.publish(key, bytes, options),
+        () => ({ key, keys: 1, bytes }),
+      ),
+    discard: () => draft.discard(),
   };
 }
 

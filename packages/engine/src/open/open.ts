@@ -76,8 +76,10 @@ async function openAt(location: StoreLocation, options: OpenOptions, mayCreate: 
   const backends = await openBackends(location, options, clock, random, mayCreate);
   const before = { objects: { ...backends.objects.counters }, registers: { ...backends.registers.counters } };
   const metrics = new Metrics(backends.objects.name, clock);
+  const objects = observedObjects(backends.objects, metrics);
   const timed: Backends = {
-    objects: observedObjects(backends.objects, metrics),
+    // One of the caller's may have these of a store that it wraps, beside a `get` and a `put` of its own.
+    objects: options.objects === undefined ? objects : { ...objects, peek: undefined, draft: undefined },
     registers: observedRegisters(backends.registers, metrics),
     close: () => backends.close(),
   };

@@ -43,10 +43,7 @@ export class VanishedFile extends ClorthoError {
 /** What stored files need. */
 export interface StoredFilesContext {
   readonly objects: ObjectStore;
-  /**
-   * Whether the store has opened it. One of the caller's may keep the answers of a store that it wraps, so it is given no memory that is used again; and
-   * it may have the `peek` of that store beside a `get` of its own, so it is not asked that.
-   */
+  /** Whether the store has opened it. One of the caller's may keep the answers of a store that it wraps, so it is given no memory that is used again. */
   readonly isOwn?: boolean | undefined;
   /** The id of the store. */
   readonly store: string;
@@ -156,11 +153,11 @@ export class StoredFiles {
 
   /** As {@link readNear}, at once, if that takes no waiting. */
   peek(file: StoredFile, offset: number, length: number): Uint8Array | undefined {
-    const { objects, disk, isOwn } = this.#context;
+    const { objects, disk } = this.#context;
     if (file.content !== undefined || this.#close.signal.aborted) return undefined;
     const { allocate } = this.#spare;
     if (disk !== undefined) return this.#diskFor(file)?.peek(this.#cached(file), offset, length, allocate);
-    return isOwn === true ? objects.peek?.(objectKey(file.id), offset, length, allocate) : undefined;
+    return objects.peek?.(objectKey(file.id), offset, length, allocate);
   }
 
   /** Hears that nobody looks at what {@link readNear} or {@link peek} returned any more. */

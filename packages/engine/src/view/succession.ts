@@ -21,7 +21,7 @@ import type { Sst } from '@clortho/sst';
 import { Pace } from '../pace.ts';
 import { holdsKey, isBelowUpper, spans } from '../read/file-bounds.ts';
 import { isWorthIndexing } from './hash-index.ts';
-import type { Tables } from './tables.ts';
+import type { OpenedFromBytes, Tables } from './tables.ts';
 
 /** The most that one merge holds. */
 const HELD_BYTES_MAX = 64 * 1024 * 1024;
@@ -67,18 +67,20 @@ export class Succession {
 
   /**
    * Looks at an output, unless it is in memory as a whole. Returns whether `bytes` are held: then they must not change any more. A merge
-   * may end meanwhile.
+   * may end meanwhile. Without `bytes`, what is needed of them is read.
    */
-  async add(file: FileEntry, bytes: Uint8Array): Promise<boolean> {
+  async add(file: FileEntry, bytes: Uint8Array | undefined): Promise<boolean> {
     const tables = this.#tables;
-    const heldBytes = tables.isLocal ? 0 : bytes.length;
+    const heldBytes = tables.isLocal ? 0 : (bytes?.length ?? 0);
     if (this.#isOver || this.#heldBytes + heldBytes > HELD_BYTES_MAX || tables.isWhole(file)) return false;
     // As of now: they may have been warmed since the merge began.
     if (!this.#inputs.some((input) => tables.isRead(input))) return false;
     this.#wasIndexed =
       this.#inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.places.rowsOf(id) - rows, 0) > 0;
     this.#heldBytes += heldBytes;
-    const { sst, release } = await tables.openWritten(file, bytes);
+    const opened = await (bytes === undefined ? this.#openStored(file) : tables.openWritten(file, bytes));
+    if (opened === undefined) return false;
+    const { sst, release } = opened;
     const wanted = await this.#wantedOf(sst, file.blocks);
     if (this.#isOver) tables.forget([file]);
     else this.#opened.push(file);
@@ -126,6 +128,15 @@ export class Succession {
     }
     this.#heirs = [];
     this.#tables.forget(this.#opened.filter(({ id }) => !committed.some((file) => file.id === id)));
+  }
+
+  async #openStored(file: FileEntry): Promise<OpenedFromBytes | undefined> {
+    try {
+      return { sst: await this.#tables.open(file), release: () => undefined };
+    } catch {
+      this.#tables.forget([file]);
+      return undefined; // It stays cold. Whoever needs it asks again, and is told what is wrong with it.
+    }
   }
 
   /** Lets go of the inputs that end before an output, and of the next ones while memory is tight; of all if there is none. */

@@ -9,6 +9,7 @@
 
 import { type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
 import { type BlockCache, blockCache, type MissCurve } from '@clortho/block-cache';
+import { bytesOf, type MergePlan } from '@clortho/compaction';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { copyInTurns, Pace } from '../pace.ts';
@@ -210,12 +211,14 @@ export class Tables implements Shareholder {
     inputs: readonly Pick<FileEntry, 'id'>[],
   ): boolean {
     const isOnDisk = this.#context.files.keep(file, bytes);
-    const allBytes = keptBytes + bytes.length;
-    // On this machine a large merge writes small files, and all of them would fill the budget.
-    if (this.isLocal && !this.#isSmall(allBytes)) return isOnDisk;
-    const isLargeRun = file.tier === 'delta' && allBytes > UNREAD_BYTES_MAX;
-    if (this.isLocal && isLargeRun && !this.#hasReaders(inputs)) return isOnDisk;
+    if (this.#staysInFolder(file.tier === 'delta', keptBytes + bytes.length, inputs)) return isOnDisk;
     return this.#keepWhole(file, bytes, isOnDisk) || isOnDisk;
+  }
+
+  /** Tells whether {@link keep} has a use for the outputs of a merge, if they come to as much as its inputs. */
+  wantsOutputsOf({ output, inputs }: MergePlan): boolean {
+    if (this.#context.files.diskStats !== undefined) return true;
+    return !this.#staysInFolder(output === 'delta', bytesOf(inputs), inputs);
   }
 
   /**
@@ -420,6 +423,13 @@ export class Tables implements Shareholder {
 
   #bytesOf(shares: number): number {
     return Math.ceil((this.#context.cacheBytes / SHARES) * shares);
+  }
+
+  /** Tells whether so many bytes that are made of `inputs` are better left to this machine's disk than kept in memory. */
+  #staysInFolder(isRun: boolean, bytes: number, inputs: readonly Pick<FileEntry, 'id'>[]): boolean {
+    if (!this.isLocal) return false;
+    // Here a large merge writes small files, and all of them would fill the budget.
+    return !this.#isSmall(bytes) || (isRun && bytes > UNREAD_BYTES_MAX && !this.#hasReaders(inputs));
   }
 
   /** Tells whether one of these files was read, or more than a few blocks of others are cached. */

@@ -6,7 +6,14 @@
  */
 import { ClorthoError, isBytes, throwIfAborted } from '@clortho/base';
 import { checkKey, checkPrefix } from '../key.ts';
-import type { GetOptions, ObjectCounters, ObjectEntry, ObjectStore, PeekRange } from '../object-store.ts';
+import type {
+  Draft,
+  GetOptions,
+  ObjectCounters,
+  ObjectEntry,
+  ObjectStore,
+  PeekRange,
+} from '../object-store.ts';
 
 /** The options of a get, checked and complete. */
 export interface BackendGet {
@@ -27,6 +34,7 @@ export interface ObjectBackend {
   /** See {@link ObjectStore.isLocal}. */
   readonly isLocal: boolean;
   put(key: string, bytes: Uint8Array, ifAbsent: boolean, signal: AbortSignal | undefined): Promise<void>;
+  readonly draft?: () => Promise<Draft>;
   get(key: string, get: BackendGet): Promise<Uint8Array>;
   /** Its key is not checked: it answers only for blobs that were got before. */
   readonly peek?: PeekRange;
@@ -51,7 +59,19 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
     }
     throwIfAborted(signal);
   };
-  const { peek } = backend;
+  const { draft, peek } = backend;
+  const checked = (made: Draft): Draft => ({
+    ...made,
+    async publish(key, bytes, options) {
+      try {
+        enter(options?.signal);
+        checkKey(key);
+        await made.publish(key, bytes, options);
+      } finally {
+        await made.discard();
+      }
+    },
+  });
   return {
     name: backend.name,
     counters: backend.counters,
@@ -65,6 +85,12 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
       }
       await backend.put(key, bytes, options?.ifAbsent === true, options?.signal);
     },
+    draft:
+      draft &&
+      (async () => {
+        enter(undefined);
+        return checked(await draft());
+      }),
     async get(key, options) {
       enter(options?.signal);
       checkKey(key);

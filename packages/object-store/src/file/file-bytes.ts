@@ -9,7 +9,7 @@
  * - No step on the caller's thread moves more than {@link INLINE_BYTES_MAX} bytes or waits for the disk to be written.
  * - A file that is written is closed on every path.
  */
-import { close, closeSync, fsync, openSync, read, write, writeSync } from 'node:fs';
+import { close, closeSync, fstatSync, fsync, openSync, read, write, writeSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { ClorthoError, unfilledMemory } from '@clortho/base';
 import { ReadBatches } from './read-batches.ts';
@@ -52,6 +52,30 @@ export async function writeDurably(
     if (isSmall || isFlushed) closeSync(descriptor);
     else await closeFile(descriptor);
   }
+}
+
+/**
+ * Makes durable what others have written to an open file, and closes it.
+ *
+ * @throws {ClorthoError} `CLORTHO_CORRUPT` unless that is so many bytes; what the system throws.
+ */
+export async function flushWritten(
+  { path, descriptor }: { readonly path: string; readonly descriptor: number },
+  bytes: number,
+): Promise<void> {
+  try {
+    await flush(descriptor);
+    const { size } = fstatSync(descriptor);
+    if (size !== bytes)
+      throw new ClorthoError(
+        'CLORTHO_CORRUPT',
+        `a draft has other bytes than is said: path=${path} bytes=${size} said=${bytes}`,
+      );
+  } catch (error) {
+    await closeFile(descriptor);
+    throw error;
+  }
+  closeSync(descriptor);
 }
 
 /**

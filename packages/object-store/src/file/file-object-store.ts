@@ -1,7 +1,8 @@
 /**
  * The object store in a directory of a POSIX file system, shared safely by any number of processes.
  *
- *     put   write .tmp/x ─▶ fsync ─▶ rename (or link, if absent) ─▶ fsync directory ─▶ resolve
+ *     put     write .tmp/x ─▶ fsync ─▶ rename (or link, if absent) ─▶ fsync directory ─▶ resolve
+ *     draft   the same, but that somebody else writes
  *
  * Invariants:
  * - A blob appears whole, under its name, only after its bytes are on disk.
@@ -23,14 +24,14 @@ import {
 import { cleanUps } from '../backend/clean-ups.ts';
 import { absentError, presentError, rangeEnd, storeOver, zeroCounters } from '../backend/object-backend.ts';
 import { NO_GET, places } from '../backend/places.ts';
-import type { ObjectEntry, ObjectStore } from '../object-store.ts';
+import type { Draft, ObjectEntry, ObjectStore } from '../object-store.ts';
 import { blobPath } from './blob-path.ts';
 import { blobTree } from './blob-tree.ts';
 import { walkBlobs } from './blob-walk.ts';
 import { directorySync } from './directory-sync.ts';
-import { writeDurably } from './file-bytes.ts';
+import { flushWritten, writeDurably } from './file-bytes.ts';
 import { fileError, isSystemError } from './file-error.ts';
-import { NewFiles } from './new-files.ts';
+import { type NewFile, NewFiles } from './new-files.ts';
 import { OpenFiles } from './open-files.ts';
 
 /** To begin a delete takes some microseconds of the event loop. */
@@ -66,8 +67,8 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
   const changes = cleanUps(clock);
 
   /** Returns a change of the directory, for which closing waits as well as its caller. */
-  const beforeClose = (change: Promise<void>): Promise<void> => {
-    changes.begin((signal) => abortable(change, signal).catch(() => undefined)); // Its caller is told.
+  const beforeClose = <T>(change: Promise<T>): Promise<T> => {
+    changes.begin((signal) => abortable(change, signal).then(ignore, ignore)); // Its caller is told.
     return change;
   };
 
@@ -85,17 +86,17 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
       signal,
     );
 
-  const store = async (
+  /** Gives a temporary file the name of a blob, once `fill` has made its bytes durable and closed it. */
+  const publish = async (
+    temporary: string,
+    fill: () => Promise<void>,
     path: string,
-    bytes: Uint8Array,
     ifAbsent: boolean,
-    signal?: AbortSignal,
+    signal: AbortSignal | undefined,
   ): Promise<void> => {
-    const directory = await tree.prepare();
-    await tree.ensure(dirname(path));
-    const { path: temporary, descriptor } = await files.take(directory);
     try {
-      await writeDurably(descriptor, bytes);
+      await fill();
+      await tree.ensure(dirname(path));
       throwIfAborted(signal);
       await (ifAbsent ? link(temporary, path) : rename(temporary, path));
     } catch (error) {
@@ -109,9 +110,44 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
       const facts = `store=${name} path=${path}`;
       throw new ClorthoError('CLORTHO_OUTCOME_UNKNOWN', `the blob may not be durable: ${facts}`, { cause });
     }
-    files.prepare(directory);
+    files.prepare(dirname(temporary));
     if (ifAbsent) await unlink(temporary).catch(() => undefined);
   };
+
+  const store = async (
+    path: string,
+    bytes: Uint8Array,
+    ifAbsent: boolean,
+    signal?: AbortSignal,
+  ): Promise<void> => {
+    const { path: temporary, descriptor } = await files.take(await tree.prepare());
+    await publish(temporary, () => writeDurably(descriptor, bytes), path, ifAbsent, signal);
+  };
+
+  /** Someone may have removed a directory that was there: the next call makes it again. */
+  const forgetIfMissing = (error: unknown): never => {
+    if (isSystemError(error, 'ENOENT')) tree.forget();
+    throw error;
+  };
+
+  const draftOf = (file: NewFile): Draft => ({
+    path: file.path,
+    async publish(key, bytes, { signal } = {}) {
+      if (!files.claim(file))
+        throw new ClorthoError('CLORTHO_CLOSED', `the draft has ended: path=${file.path}`);
+      const path = blobPath(root, key);
+      // It waits for its place whatever the signal says: nobody else would close and remove the file.
+      const published = run(path, undefined, async () => {
+        counters.puts += 1;
+        counters.bytesPut += bytes;
+        await publish(file.path, () => flushWritten(file, bytes), path, false, signal)
+          .catch(forgetIfMissing)
+          .finally(() => openFiles.forget(key));
+      });
+      return beforeClose(published);
+    },
+    discard: () => beforeClose(files.discard(file)),
+  });
 
   const removeAll = async (keys: readonly string[], signal: AbortSignal | undefined): Promise<void> => {
     counters.deletes += 1;
@@ -149,6 +185,12 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
       });
       return beforeClose(put);
     },
+    draft: () =>
+      beforeClose(
+        run(root, undefined, async () =>
+          draftOf(await files.lend(await tree.prepare()).catch(forgetIfMissing)),
+        ),
+      ),
     async get(key, { offset, length, lane, allocate, signal }) {
       const endOf = (size: number): number => rangeEnd(key, size, offset, length);
       const read = (): Promise<Uint8Array> => {
@@ -201,6 +243,8 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
     },
   });
 }
+
+function ignore(): void {}
 
 /** A missing file, or a missing directory on the way to it. */
 function isMissing(error: unknown): boolean {

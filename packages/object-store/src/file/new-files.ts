@@ -5,7 +5,7 @@
  *     spare                                          └─ make ──▶ open, empty ──▶ taken by put n + 1
  *
  * Invariants:
- * - A file that was taken belongs to its taker. Once closed, none is left.
+ * - A file that was taken belongs to its taker, one that was lent from when it is claimed. Once closed, no other is left.
  * - That a spare file cannot be made troubles nobody: the next taker makes one, and is told why not.
  */
 import { close, open } from 'node:fs';
@@ -27,6 +27,7 @@ export interface NewFile {
 /** See the module. */
 export class NewFiles {
   readonly #random: Random;
+  readonly #lent = new Set<NewFile>();
   #spare: Promise<NewFile | undefined> | undefined;
   #isClosed = false;
 
@@ -40,18 +41,35 @@ export class NewFiles {
     return (await this.#takeSpare()) ?? this.#make(directory);
   }
 
+  /** As {@link take}, for one who may never be heard of again. */
+  async lend(directory: string): Promise<NewFile> {
+    const file = await this.take(directory);
+    this.#lent.add(file);
+    if (this.#isClosed) await this.discard(file);
+    return file;
+  }
+
+  /** Takes a file that was lent, unless it is gone. Tells whether it did. */
+  claim(file: NewFile): boolean {
+    return this.#lent.delete(file);
+  }
+
+  /** Removes a file that was lent, unless it was claimed. Never rejects. */
+  async discard(file: NewFile): Promise<void> {
+    if (this.claim(file)) await remove(file);
+  }
+
   /** Makes a spare file in `directory`, unless there is one. */
   prepare(directory: string): void {
     if (!this.#isClosed) this.#spare ??= this.#make(directory).catch(() => undefined);
   }
 
-  /** Removes the spare file. */
+  /** Removes the spare file, and those that are lent. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const spare = await this.#takeSpare();
-    if (spare === undefined) return;
-    await closeFile(spare.descriptor).catch(() => undefined); // Nothing was written to it.
-    await unlink(spare.path).catch(() => undefined); // The sweep takes what stays.
+    if (spare !== undefined) this.#lent.add(spare);
+    await Promise.all([...this.#lent].map((file) => this.discard(file)));
   }
 
   #takeSpare(): Promise<NewFile | undefined> | undefined {
@@ -64,4 +82,9 @@ export class NewFiles {
     const path = join(directory, tempName(this.#random));
     return { path, descriptor: await openFile(path, 'wx') };
   }
+}
+
+async function remove({ path, descriptor }: NewFile): Promise<void> {
+  await closeFile(descriptor).catch(() => undefined); // Nobody wants what was written to it.
+  await unlink(path).catch(() => undefined); // The sweep takes what stays.
 }
