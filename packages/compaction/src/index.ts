@@ -4,7 +4,6 @@ export { type FilterReference, loadFilter } from './filter/load-filter.ts';
 export { filteredAt, type RowFilter } from './filter/row-filter.ts';
 export { type ExecuteOptions, executeMerge } from './merge/execute-merge.ts';
 export {
-  type DraftedOutput,
   type MergeIo,
   type MergeJob,
   type MergeOutput,

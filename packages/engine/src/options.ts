@@ -102,6 +102,11 @@ export interface OpenOptions {
   /** Memory for open files (indexes and filters); 64 MiB by default. */
   readonly tableBytes?: number | undefined;
   /**
+   * `auto`: a point read takes a block of a folder, or of the cache on disk, on the caller's thread if this one has read it within the last minute. Should the
+   * system have dropped it since, the event loop waits for the disk. `threads`: never, for disks that may hang, as those of a network. Default `auto`.
+   */
+  readonly fileReads?: 'auto' | 'threads' | undefined;
+  /**
    * Keeps what was read and written on a local disk as well, across restarts. Off by default. A disk that fails is a
    * cache that is empty, and an event.
    */

@@ -101,6 +101,7 @@ export class Parts {
     this.files = new StoredFiles({
       objects: manifest.objects,
       isOwn: options.objects === undefined,
+      mayPeek: options.fileReads !== 'threads',
       store: record.id,
       disk,
       onEvent: options.onEvent,

@@ -54,17 +54,11 @@ export interface MergeOutput extends MergeOutputFacts {
   readonly chunks: readonly Uint8Array[];
 }
 
-/** A finished output that a worker has written to a file. */
-export interface DraftedOutput extends MergeOutputFacts {
-  /** A copy of its last `FOOTER_BYTES`. */
-  readonly footer: Uint8Array;
-}
-
 /** An empty file for one output. Its last bytes are not flushed when it is handed back. */
 export interface OutputDraft {
   readonly path: string;
-  /** Receives the output, in place of {@link MergeIo.emit}. */
-  emit(output: DraftedOutput): Promise<void>;
+  /** Hears that the output is in it, in place of {@link MergeIo.emit}. `footer` is a copy of its last `FOOTER_BYTES`. */
+  emit(footer: Uint8Array): Promise<void>;
   /** Is called in the end, whether it got an output or not. Must not reject. */
   discard(): Promise<void>;
 }
@@ -82,9 +76,9 @@ export interface MergeIo {
   readonly emit: (output: MergeOutput) => Promise<void> | Promise<readonly Uint8Array[]>;
   /**
    * Returns a file that a worker writes an output above 1 MiB to by itself. Bytes that come to the caller's thread, if only to be stored, make V8 collect
-   * all garbage there for every 8 MB. Where this or writing fails, the output goes to {@link emit}.
+   * all garbage there for every 8 MB. Without one, and where this or writing fails, the output goes to {@link emit}.
    */
-  readonly draft?: (() => Promise<OutputDraft>) | undefined;
+  readonly draft?: ((output: MergeOutputFacts) => Promise<OutputDraft | undefined>) | undefined;
 }
 
 /** How far a merge has come. */

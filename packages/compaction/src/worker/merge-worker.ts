@@ -27,7 +27,7 @@ const LARGE_SLICE_MS = 2;
 /** Large merges come one after the other, or seldom: the memory of their outputs waits so long for the next. */
 const SPARE_MS = 500;
 
-/** The caller may have a use for the bytes of smaller outputs, which weigh little. */
+/** A smaller output is not worth the question. */
 const DRAFTED_BYTES_MIN = 1024 * 1024;
 
 const smallSpare = new SparePieces();
@@ -98,10 +98,10 @@ function callerThread({ port, hasDrafts }: WorkerTask): CallerThread {
     });
   /** Tells whether the caller has got the output as a file. */
   const isDrafted = async (facts: MergeOutputFacts, whole: Uint8Array): Promise<boolean> => {
-    const { path } = await call((id) => port.postMessage({ type: 'draft', call: id }));
+    const { path } = await call((id) => port.postMessage({ type: 'draft', call: id, facts }));
     if (path === undefined || !(await writeDraft(path, whole, controller.signal))) return false;
-    const output = { ...facts, footer: whole.slice(-FOOTER_BYTES) };
-    await call((id) => port.postMessage({ type: 'drafted', call: id, output }));
+    const footer = whole.slice(-FOOTER_BYTES);
+    await call((id) => port.postMessage({ type: 'drafted', call: id, footer }));
     return true;
   };
   const io: MergeIo = {

@@ -6,9 +6,9 @@
  *       │  ◀── done { call, bytes }                   │
  *       │  emit { call, facts, chunks }         ──▶   │  io.emit(…)
  *       │  ◀── done { call, bytes }  or  failed { … } │
- *       │  draft { call }                       ──▶   │  io.draft()                     in place of emit, where the task says so
+ *       │  draft { call, facts }                ──▶   │  io.draft(…)                    in place of emit, where the task says so
  *       │  ◀── done { call, path }                    │
- *       │  drafted { call, output }             ──▶   │  draft.emit(…)
+ *       │  drafted { call, footer }             ──▶   │  draft.emit(…)
  *       │  progress { … }                       ──▶   │
  *       │  ◀── (closes the port to abort)             │
  *
@@ -20,13 +20,7 @@
  */
 import type { MessagePort } from 'node:worker_threads';
 import { ClorthoError, type ErrorCode, isClorthoError, isError } from '@clortho/base';
-import type {
-  DraftedOutput,
-  MergeJob,
-  MergeOutputFacts,
-  MergeProgress,
-  MergeResult,
-} from '../merge/merge-job.ts';
+import type { MergeJob, MergeOutputFacts, MergeProgress, MergeResult } from '../merge/merge-job.ts';
 
 /** An error as it crosses threads: structured cloning drops the code. */
 export interface WireError {
@@ -52,8 +46,8 @@ export type WorkerMessage =
       readonly facts: MergeOutputFacts;
       readonly chunks: readonly Uint8Array[];
     }
-  | { readonly type: 'draft'; readonly call: number }
-  | { readonly type: 'drafted'; readonly call: number; readonly output: DraftedOutput }
+  | { readonly type: 'draft'; readonly call: number; readonly facts: MergeOutputFacts }
+  | { readonly type: 'drafted'; readonly call: number; readonly footer: Uint8Array }
   | { readonly type: 'progress'; readonly progress: MergeProgress };
 
 /** What a call came to. */

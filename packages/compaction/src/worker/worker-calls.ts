@@ -70,7 +70,7 @@ export class WorkerCalls {
       }
       case 'draft':
         // What keeps the caller from making one keeps it from storing the output, too, and is told then.
-        this.#draft = await this.#io.draft?.().catch(() => undefined);
+        this.#draft = await this.#io.draft?.(message.facts).catch(() => undefined);
         if (this.#hasEnded) await this.#discard();
         return { bytes: [], path: this.#draft?.path };
       case 'drafted':
@@ -78,7 +78,7 @@ export class WorkerCalls {
           this.#draft !== undefined || this.#hasEnded,
           'a worker hands back the draft that it was given',
         );
-        await this.#draft?.emit(message.output);
+        await this.#draft?.emit(message.footer);
         await this.#discard();
         return { bytes: [] };
     }

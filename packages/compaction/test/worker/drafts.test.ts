@@ -10,7 +10,7 @@ import {
   manualStrategy,
   type OutputDraft,
 } from '@clortho/compaction';
-import { FOOTER_BYTES, PUT } from '@clortho/sst';
+import { FOOTER_BYTES, PUT, type RowKind } from '@clortho/sst';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { FileStore } from '../file-store.ts';
 
@@ -24,7 +24,7 @@ function newMerge(): { store: FileStore; job: MergeJob } {
     const rows = Array.from({ length: 1250 }, (_, row) => ({
       key: encodeUtf8(`${1000 + row}/${timestamp}`),
       timestamp,
-      kind: PUT,
+      kind: PUT as RowKind,
       value: new Uint8Array(2000).fill(row),
     }));
     store.commit(timestamp, rows);
@@ -38,7 +38,10 @@ function newMerge(): { store: FileStore; job: MergeJob } {
 const { store, job } = newMerge();
 
 /** Runs the merge with drafts that `change` has its way with; `outputs` gets each with the way that it took. */
-function newRun(change: (draft: OutputDraft) => OutputDraft | Promise<OutputDraft>, signal?: AbortSignal) {
+function newRun(
+  change: (draft: OutputDraft) => OutputDraft | Promise<OutputDraft | undefined>,
+  signal?: AbortSignal,
+) {
   const directory = mkdtempSync(join(tmpdir(), 'clortho-drafts-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const outputs: { way: string; bytes: Buffer }[] = [];
@@ -53,7 +56,7 @@ function newRun(change: (draft: OutputDraft) => OutputDraft | Promise<OutputDraf
       writeFileSync(path, '');
       return change({
         path,
-        emit: async ({ footer }) => {
+        emit: async (footer) => {
           const bytes = readFileSync(path);
           outputs.push({
             way: bytes.subarray(-FOOTER_BYTES).equals(footer) ? 'draft' : 'other footer',
@@ -83,7 +86,8 @@ it('has large outputs in drafts, with the bytes that they would have had', async
   expect(left()).toEqual([]);
 });
 
-it.each<[string, (draft: OutputDraft) => Promise<OutputDraft>]>([
+it.each<[string, (draft: OutputDraft) => Promise<OutputDraft | undefined>]>([
+  ['is not wanted', (draft) => draft.discard().then(() => undefined)],
   ['is not to be had', (draft) => draft.discard().then(() => Promise.reject(new Error('no draft')))],
   ['is not there', async (draft) => ({ ...draft, path: `${draft.path}-gone` })],
   ['cannot be written', async (draft) => ({ ...draft, path: '/dev/full' })],

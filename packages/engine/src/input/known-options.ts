@@ -126,6 +126,7 @@ const KNOWN: Readonly<Record<OptionsKind, ReadonlySet<string>>> = {
     refreshMs: true,
     cacheBytes: true,
     tableBytes: true,
+    fileReads: true,
     diskCache: true,
     queueBytes: true,
     closeMsMax: true,

@@ -12,7 +12,6 @@
 import { ClorthoError, copyBytes, isClorthoError } from '@clortho/base';
 import {
   bytesOf,
-  type DraftedOutput,
   type DropPlan,
   inputsOf,
   type MergeIo,
@@ -22,6 +21,7 @@ import {
   type MergeResult,
   type MergeRunOptions,
   type MovePlan,
+  type OutputDraft,
   type Replacement,
   replacementOf,
   type Work,
@@ -38,7 +38,6 @@ import {
   shortenUpper,
   type Tier,
 } from '@clortho/manifest';
-import type { Draft, ObjectStore } from '@clortho/object-store';
 import type { Family } from '../catalog/family.ts';
 import { fileEntryOf } from '../commit/file-entry-of.ts';
 import type { HeadRoom } from '../commit/head-room.ts';
@@ -107,12 +106,20 @@ export async function runMerge(
     plan.inputs.some(({ content }) => content !== undefined) && bytesOf(plan.inputs) <= URGENT_BYTES_MAX;
   const spend = async (bytes: number, until: AbortSignal): Promise<unknown> =>
     isUrgent ? rate.charge(bytes) : rate.spend(bytes, until);
-  const emitDrafted = async (draft: Draft, output: DraftedOutput): Promise<void> => {
-    const { bytes } = output.summary;
-    await spend(bytes, signal);
-    const publish = (key: string): Promise<void> => draft.publish(key, bytes, { signal });
-    const entry = await outputs.addBy(publish, output.footer, (id) => entryOf(output, family, id), signal);
-    if (entry.tier !== 'history') await succession.add(entry, undefined);
+  // An output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
+  const isWanted = (tier: Tier): boolean => tier !== 'history' && 2 * bytesNear >= bytesRead;
+  const draftFor = async (output: MergeOutputFacts): Promise<OutputDraft | undefined> => {
+    const { file } = output;
+    if (isWanted(file.tier) && context.tables.wouldKeep(file, bytesOf(kept), plan.inputs)) return undefined;
+    const draft = await manifest.objects.draft?.();
+    if (draft === undefined) return undefined;
+    const publish = (key: string): Promise<void> => draft.publish(key, file.bytes, { signal });
+    const emit = async (footer: Uint8Array): Promise<void> => {
+      await spend(file.bytes, signal);
+      const entry = await outputs.addBy(publish, footer, (id) => entryOf(output, family, id), signal);
+      if (file.tier !== 'history') await succession.add(entry, undefined);
+    };
+    return { path: draft.path, emit, discard: () => draft.discard() };
   };
   const io: MergeIo = {
     open: (file) => ({
@@ -127,7 +134,7 @@ export async function runMerge(
       },
     }),
     givesReads: true,
-    draft: context.tables.wantsOutputsOf(plan) ? undefined : draftsOf(manifest.objects, emitDrafted),
+    draft: manifest.objects.draft && draftFor,
     emit: async (output) => {
       const { chunks, summary } = output;
       const { tier } = output.file;
@@ -140,9 +147,7 @@ export async function runMerge(
       headBytes -= content?.length ?? 0;
       const bytes = content ?? whole;
       const entry = await outputs.add(bytes, (id) => entryOf(output, family, id, content), signal);
-      // The output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
-      const isWanted = tier !== 'history' && 2 * bytesNear >= bytesRead;
-      const isKept = isWanted && context.tables.keep(entry, bytes, bytesOf(kept), plan.inputs);
+      const isKept = isWanted(tier) && context.tables.keep(entry, bytes, bytesOf(kept), plan.inputs);
       if (isKept) kept.push(entry);
       const isHeld = tier !== 'history' && (await succession.add(entry, bytes));
       if (content !== undefined) return [whole];
@@ -191,18 +196,6 @@ export async function runMerge(
     succession.end(committed);
     context.tables.forget(kept.filter(({ id }) => !committed.some((file) => file.id === id)));
   }
-}
-
-/** Returns the drafts of an object store, if it has any, for a merge. */
-function draftsOf(
-  { draft }: ObjectStore,
-  emit: (draft: Draft, output: DraftedOutput) => Promise<void>,
-): MergeIo['draft'] {
-  if (draft === undefined) return undefined;
-  return async () => {
-    const made = await draft();
-    return { path: made.path, emit: (output) => emit(made, output), discard: () => made.discard() };
-  };
 }
 
 function entryOf(

@@ -14,9 +14,12 @@ const ABOVE_ZERO: ReadonlySet<string> = new Set<keyof Tuning>([
 ]);
 
 /** What is chosen by name: a typing error must not choose something else. */
-const CHOICES: { readonly [Name in 'create' | 'compaction' | 'readOnly']: readonly OpenOptions[Name][] } = {
+const CHOICES: {
+  readonly [Name in 'create' | 'compaction' | 'fileReads' | 'readOnly']: readonly OpenOptions[Name][];
+} = {
   create: ['ifMissing', 'never', 'new'],
   compaction: ['auto', 'manual'],
+  fileReads: ['auto', 'threads'],
   readOnly: [true, false],
 };
 
@@ -33,7 +36,7 @@ export function checkOptions(options: OpenOptions): void {
   if (options.aws !== undefined) checkAws(options.aws);
   if (options.diskCache !== undefined) checkDiskCache(options.diskCache);
   for (const family of Object.values(options.families ?? {})) checkFamilyOptions(family);
-  for (const name of ['create', 'compaction', 'readOnly'] as const) {
+  for (const name of ['create', 'compaction', 'fileReads', 'readOnly'] as const) {
     const [value, choices] = [options[name], CHOICES[name] as readonly unknown[]];
     if (value === undefined || choices.includes(value)) continue;
     const facts = `${name}=${String(value)} choices=${choices.join(', ')}`;

@@ -128,7 +128,7 @@ export class PointReads {
   ): Promise<T | undefined> {
     const lookup = this.#spare.pop() ?? new Lookup();
     try {
-      return await runLookup(lookup, target, key, use, signal);
+      return await runLookup(lookup, target, key, use, this.#context.turns.look, signal);
     } finally {
       this.#keep(lookup);
     }
@@ -180,8 +180,9 @@ export class PointReads {
     const lookup = this.#spare.pop() ?? new Lookup();
     try {
       lookup.start(target, key, hash, writtenUpTo);
-      while (lookup.step() === BLOCKED)
-        if (reach === 'memory' || !this.#loadAtOnce(lookup)) return NOT_RESIDENT;
+      // Operands may lie in any number of blocks, and all would be read again if the last one is not at hand.
+      const mayRead = reach === 'files' && target.family.record.merge === undefined;
+      while (lookup.step() === BLOCKED) if (!mayRead || !this.#loadAtOnce(lookup)) return NOT_RESIDENT;
       return peekResolved(lookup, target, key, this.toValue);
     } finally {
       lookup.end();

@@ -1,6 +1,7 @@
 /** Running a lookup to its end: at once where memory can answer, else with loads in between. */
+import { throwIfAborted } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
-import { BLOCKED } from '@clortho/sst';
+import { BLOCKED, type Turn } from '@clortho/sst';
 import type { Lookup, LookupTarget } from './lookup.ts';
 import { loadRangeDeletes } from './range-deletes.ts';
 
@@ -21,17 +22,22 @@ export function peekResolved<T>(
   return resolved === BLOCKED ? NOT_RESIDENT : endLookup(lookup, resolved, target, key, use);
 }
 
-/** Returns what `use` makes of the found version, or `undefined` if the key is absent; loads what is missing. */
+/** Returns what `use` makes of the found version, or `undefined` if the key is absent; loads what is missing, and asks `look` after what took no wait. */
 export async function runLookup<T>(
   lookup: Lookup,
   target: LookupTarget,
   key: Uint8Array,
   use: UseFound<T>,
+  look: Turn,
   signal?: AbortSignal,
 ): Promise<T | undefined> {
   lookup.start(target, key);
   try {
-    while (lookup.step() === BLOCKED) await lookup.load(true, signal);
+    while (lookup.step() === BLOCKED) {
+      throwIfAborted(signal);
+      const waiting = lookup.loadAtOnce() ? look() : lookup.load(true, signal);
+      if (waiting !== undefined) await waiting;
+    }
     return await resolveLookup(lookup, target, key, use, signal);
   } finally {
     lookup.end();

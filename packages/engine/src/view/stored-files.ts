@@ -45,6 +45,8 @@ export interface StoredFilesContext {
   readonly objects: ObjectStore;
   /** Whether the store has opened it. One of the caller's may keep the answers of a store that it wraps, so it is given no memory that is used again. */
   readonly isOwn?: boolean | undefined;
+  /** Whether files may be read on this thread. */
+  readonly mayPeek?: boolean | undefined;
   /** The id of the store. */
   readonly store: string;
   readonly disk?: DiskCache | undefined;
@@ -153,8 +155,8 @@ export class StoredFiles {
 
   /** As {@link readNear}, at once, if that takes no waiting. */
   peek(file: StoredFile, offset: number, length: number): Uint8Array | undefined {
-    const { objects, disk } = this.#context;
-    if (file.content !== undefined || this.#close.signal.aborted) return undefined;
+    const { objects, disk, mayPeek } = this.#context;
+    if (mayPeek !== true || file.content !== undefined || this.#close.signal.aborted) return undefined;
     const { allocate } = this.#spare;
     if (disk !== undefined) return this.#diskFor(file)?.peek(this.#cached(file), offset, length, allocate);
     return objects.peek?.(objectKey(file.id), offset, length, allocate);

@@ -9,7 +9,6 @@
 
 import { type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
 import { type BlockCache, blockCache, type MissCurve } from '@clortho/block-cache';
-import { bytesOf, type MergePlan } from '@clortho/compaction';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { copyInTurns, Pace } from '../pace.ts';
@@ -211,14 +210,17 @@ export class Tables implements Shareholder {
     inputs: readonly Pick<FileEntry, 'id'>[],
   ): boolean {
     const isOnDisk = this.#context.files.keep(file, bytes);
-    if (this.#staysInFolder(file.tier === 'delta', keptBytes + bytes.length, inputs)) return isOnDisk;
+    if (this.#staysInFolder(file, keptBytes, inputs)) return isOnDisk;
     return this.#keepWhole(file, bytes, isOnDisk) || isOnDisk;
   }
 
-  /** Tells whether {@link keep} has a use for the outputs of a merge, if they come to as much as its inputs. */
-  wantsOutputsOf({ output, inputs }: MergePlan): boolean {
-    if (this.#context.files.diskStats !== undefined) return true;
-    return !this.#staysInFolder(output === 'delta', bytesOf(inputs), inputs);
+  /** Tells whether {@link keep} would have a use for the bytes of a file. */
+  wouldKeep(
+    file: Pick<FileEntry, 'tier' | 'bytes'>,
+    keptBytes: number,
+    inputs: readonly Pick<FileEntry, 'id'>[],
+  ): boolean {
+    return this.#context.files.diskStats !== undefined || !this.#staysInFolder(file, keptBytes, inputs);
   }
 
   /**
@@ -425,11 +427,17 @@ export class Tables implements Shareholder {
     return Math.ceil((this.#context.cacheBytes / SHARES) * shares);
   }
 
-  /** Tells whether so many bytes that are made of `inputs` are better left to this machine's disk than kept in memory. */
-  #staysInFolder(isRun: boolean, bytes: number, inputs: readonly Pick<FileEntry, 'id'>[]): boolean {
+  /** Tells whether an output is better left to this machine's disk than kept in memory. */
+  #staysInFolder(
+    { tier, bytes }: Pick<FileEntry, 'tier' | 'bytes'>,
+    keptBytes: number,
+    inputs: readonly Pick<FileEntry, 'id'>[],
+  ): boolean {
     if (!this.isLocal) return false;
+    const allBytes = keptBytes + bytes;
     // Here a large merge writes small files, and all of them would fill the budget.
-    return !this.#isSmall(bytes) || (isRun && bytes > UNREAD_BYTES_MAX && !this.#hasReaders(inputs));
+    if (!this.#isSmall(allBytes)) return true;
+    return tier === 'delta' && allBytes > UNREAD_BYTES_MAX && !this.#hasReaders(inputs);
   }
 
   /** Tells whether one of these files was read, or more than a few blocks of others are cached. */

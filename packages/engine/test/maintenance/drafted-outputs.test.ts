@@ -63,6 +63,18 @@ describe('a large merge in a folder', () => {
     expect(countResident(store)).toBe(ROWS);
   });
 
+  it('keeps what is small whole, however large its inputs were', async () => {
+    const store = await open(`file:${await temporaryDirectory()}`, quiet);
+    onTestFinished(() => store.close());
+    const some = rows.slice(0, 75);
+    for (let time = 1; time <= 4; time += 1)
+      await store.write(
+        some.map((row) => ({ type: 'put', key: keyOf(row), value: noise(time * ROWS + row, VALUE_BYTES) })),
+      );
+    await store.compact();
+    expect(countResident(store)).toBe(some.length);
+  });
+
   it('brings its outputs to a cache on disk that has its inputs', async () => {
     const { store } = await newScene((directory) => ({
       cacheBytes: 0,
