@@ -105,6 +105,27 @@ describe.each([
     expect(await readsInTurn(store)).toBeLessThan(4);
     await store.transact(async (transaction) => expect(await readsInTurn(transaction)).toBeLessThan(4));
   });
+
+  it('lets others have their turn between the keys of one call', async () => {
+    let nowMs = 0;
+    let stepMs = 0;
+    const clock = { ...systemClock, monotonic: () => (nowMs += stepMs) };
+    const { store } = await newScene((directory) => ({ ...optionsOf(directory), clock }));
+    // No two are in neighbouring blocks.
+    const keys = Array.from({ length: 8 }, (_, at) => `key/${1007 + 130 * at}`);
+    await soon(async () =>
+      expect(await withoutTurn(() => store.getMany(keys, PLAIN))).toHaveLength(keys.length),
+    );
+    stepMs = 2;
+    let turns = 0;
+    let isOver = false;
+    const reading = store.getMany(keys, PLAIN).finally(() => {
+      isOver = true;
+    });
+    for (; !isOver; turns += 1) await new Promise(setImmediate);
+    expect((await reading).map(text)).toEqual(keys);
+    expect(turns).toBeGreaterThanOrEqual(keys.length / 2);
+  });
 });
 
 describe('a file whose blocks are at hand', () => {

@@ -150,7 +150,15 @@ export class Lookups<T> {
       const groups = byLoad(this.#blocked);
       this.#blocked = [];
       for (const { waiting } of groups) this.#count((waiting[0] as Running).lookup);
-      await overlapping(groups.length, GETS_IN_FLIGHT_MAX, (at) => this.#load(groups[at] as Group));
+      // One after the other: loads that are begun side by side have no turn between them.
+      const far: Group[] = [];
+      for (const group of groups) {
+        throwIfAborted(this.#signal);
+        const { lookup } = group.waiting[0] as Running;
+        if (group.isAlone && lookup.loadAtOnce()) await this.#goOnWith(group);
+        else far.push(group);
+      }
+      await overlapping(far.length, GETS_IN_FLIGHT_MAX, (at) => this.#load(far[at] as Group));
     }
   }
 
@@ -163,9 +171,14 @@ export class Lookups<T> {
   }
 
   /** Waits only where it has to: groups that were loaded together end together, and the next ones ask at one moment. */
-  async #load({ waiting, isAlone }: Group): Promise<void> {
+  async #load(group: Group): Promise<void> {
     throwIfAborted(this.#signal);
-    await allEnded(waiting.map(({ lookup }) => lookup.load(isAlone, this.#signal)));
+    await allEnded(group.waiting.map(({ lookup }) => lookup.load(group.isAlone, this.#signal)));
+    await this.#goOnWith(group);
+  }
+
+  /** Goes on after a load. */
+  async #goOnWith({ waiting }: Group): Promise<void> {
     const turn = this.#turns.goOn(KEYS_PER_LOAD);
     if (turn !== undefined) await turn;
     for (const running of waiting) {
