@@ -32,6 +32,14 @@ export function numberAt(column: Column, row: usize): i64 {
   return column.base + <i64>(word & column.mask);
 }
 
+/** Returns the sum of the numbers of the first `count` rows. */
+export function sumOf(column: Column, count: usize): u64 {
+  if (column.width == 0) return <u64>column.base * count;
+  let sum: u64 = 0;
+  for (let row: usize = 0; row < count; row += 1) sum += <u64>numberAt(column, row);
+  return sum;
+}
+
 /** Opens the column of `count` numbers in `[least, most]` at `from`. Returns where it ends, or 0 if it is damaged. */
 export function openColumn(
   column: Column,

@@ -49,8 +49,20 @@ export function hashKeys(pairs: usize, count: usize, shared: usize): void {
       places = i32x4.add(places, taken);
       left = i32x4.sub(left, taken);
     } while (v128.any_true(areOpen));
-    const last = finish(v128.xor(low, lengths));
-    const upper = finish(v128.xor(v128.xor(high, times(last, C1)), lengths));
+    v128.store(at, v128.xor(low, lengths));
+    v128.store(at, v128.xor(high, lengths), 16);
+  }
+  finishAll(pairs, end);
+}
+
+/** Each multiplication waits for the one before: in short loops the processor has those of the next keys in sight meanwhile. */
+function finishAll(pairs: usize, end: usize): void {
+  for (let at = pairs; at < end; at += 32) v128.store(at, finish(v128.load(at)));
+  for (let at = pairs; at < end; at += 32)
+    v128.store(at, finish(v128.xor(v128.load(at, 16), times(v128.load(at), C1))), 16);
+  for (let at = pairs; at < end; at += 32) {
+    const last = v128.load(at);
+    const upper = v128.load(at, 16);
     const lower = finish(v128.xor(times(last, C3), upper));
     v128.store(at, i32x4.shuffle(lower, upper, 0, 4, 1, 5));
     v128.store(at, i32x4.shuffle(lower, upper, 2, 6, 3, 7), 16);

@@ -1,6 +1,6 @@
 /** Keys: their order, and the key column of a block, as `src/column/keys.ts` specifies it. */
 import { writeColumn } from './column';
-import { commonLength } from './memory';
+import { commonLength, copyOver } from './memory';
 
 /** Rows that share a bundle prefix. */
 export const BUNDLE_ROWS: usize = 16;
@@ -76,9 +76,9 @@ export function writeVarint(to: usize, value: usize): usize {
   return to;
 }
 
-/** Copies a few bytes and up to 7 more. Returns where they end. */
+/** Copies as {@link copyOver} does. Returns where the bytes end. */
 function writeBytes(to: usize, from: usize, length: usize): usize {
-  for (let done: usize = 0; done < length; done += 8) store<u64>(to + done, load<u64>(from + done));
+  copyOver(from, to, to + length);
   return to + length;
 }
 

@@ -7,7 +7,7 @@
  * Invariants:
  * - A block that was entered has all the bytes that its columns say; what their rows say of each other is the merge's to check.
  */
-import { Column, numberAt, openColumn } from './column';
+import { Column, numberAt, openColumn, sumOf } from './column';
 import { BUNDLE_ROWS, compareKeys } from './keys';
 import { copyOver, reserve, roomOf } from './memory';
 
@@ -32,6 +32,8 @@ export class Lane {
   window: u64;
   /** How many leading bytes all keys of the block have in common, at least. */
   shared: usize;
+  /** All rows of the block have one end and one kind, as most blocks do. */
+  isPlain: bool;
   /** There is nothing more to come. */
   isEnded: bool;
   /** The block, and how much room there is for one. */
@@ -117,10 +119,11 @@ export function openBlock(lane: Lane, length: usize, timestamp: i64): usize {
     }
   }
   const keyBytes = bytes;
-  for (let row: usize = 0; row < rows; row += 1) bytes += <u64>numberAt(lane.valueLengths, row);
+  bytes += sumOf(lane.valueLengths, rows);
   if (shared + keyMax > KEY_BYTES_MAX || bytes != <u64>(end - at)) return 0;
   copyOver(at, lane.key, lane.key + shared);
   lane.shared = shared;
+  lane.isPlain = lane.ends.width == 0 && lane.kinds.width == 0;
   lane.keys = at + shared;
   lane.values = at + <usize>keyBytes;
   lane.rowEnd = rows;
@@ -133,7 +136,7 @@ export function openBlock(lane: Lane, length: usize, timestamp: i64): usize {
 export function nextRow(lane: Lane): bool {
   lane.row += 1;
   if (lane.row >= lane.rowEnd) return false;
-  showRow(lane);
+  inline.always(showRow(lane));
   return true;
 }
 
@@ -183,8 +186,10 @@ function showRow(lane: Lane): void {
     lane.keys += suffix;
   }
   lane.timestamp = numberAt(lane.timestamps, row);
-  lane.end = numberAt(lane.ends, row);
-  lane.kind = numberAt(lane.kinds, row);
+  if (row == 0 || !lane.isPlain) {
+    lane.end = numberAt(lane.ends, row);
+    lane.kind = numberAt(lane.kinds, row);
+  }
   lane.valueLength = <usize>numberAt(lane.valueLengths, row);
   lane.value = lane.values;
   lane.values += lane.valueLength;

@@ -9,7 +9,7 @@
  *
  * Invariants:
  * - The compressed bytes depend on the input alone.
- * - Copies go in steps of 16 bytes: up to `SLACK_BYTES` behind each buffer are read and written over.
+ * - Copies go in steps of up to 32 bytes: up to `SLACK_BYTES` behind each buffer are read and written over.
  * - `decompress` trusts nothing: every length is checked before it is used.
  */
 import { commonLength, copyOver } from './memory';
@@ -30,6 +30,8 @@ const SKIP_BITS: usize = 5;
 const ALIKE_COUNT: usize = 8;
 const ALIKE_BYTES: usize = 2;
 const LEAP_BYTES_MIN: usize = 12;
+/** Where they are of one length, and all but their noise is the same, so many in a row are only compared with the one before. */
+const REPEATS_MAX: usize = 15;
 const FAILED: usize = 0xffffffff;
 
 /** Compresses `length` bytes at `from` to `to`, where `length + length / 255 + 16` are free. Returns how many it wrote. */
@@ -51,6 +53,8 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
     let slot = slotOf<Place>(word);
     let usual: usize = 0;
     let alike: usize = 0;
+    let noiseEnd = from;
+    let mayRepeat = true;
     while (true) {
       let at: usize;
       let other: usize;
@@ -73,17 +77,21 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
         other -= 1;
       }
       const literals = at - anchor;
-      const token = to++;
-      if (literals >= 15) to = writeLength(to, literals - 15);
-      copyOver(anchor, to, to + literals);
-      to += literals;
-      store<u16>(to, <u16>(at - other));
-      to += 2;
-      const begin = at + MATCH_BYTES_MIN;
-      const extra = commonLength(begin, other + MATCH_BYTES_MIN, endMax - begin);
-      at = begin + extra;
-      if (extra >= 15) to = writeLength(to, extra - 15);
-      store<u8>(token, <u8>((min<usize>(literals, 15) << 4) | min<usize>(extra, 15)));
+      let matched = commonLength(at, other, endMax - at);
+      if (literals >= LEAP_BYTES_MIN) {
+        // The table has the last place of these bytes, which may lie amid what follows the last noise: one match would become two, for good.
+        if (noiseEnd != other && load<u32>(noiseEnd) == load<u32>(at) && at - noiseEnd <= OFFSET_MAX) {
+          const whole = commonLength(at, noiseEnd, endMax - at);
+          if (whole >= matched) {
+            matched = whole;
+            other = noiseEnd;
+          }
+        }
+        noiseEnd = at;
+      }
+      const distance = at - other;
+      to = inline.always(writeSequence(to, anchor, literals, distance, matched));
+      at += matched;
       anchor = at;
       if (at > startMax) break;
       // One place inside the match is remembered as well, and repeats of it are found; but in a run its beginning is the better one.
@@ -92,9 +100,19 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
       next = at;
       if (literals < LEAP_BYTES_MIN) usual = 0;
       else {
-        alike = literals + ALIKE_BYTES - usual <= 2 * ALIKE_BYTES ? alike + 1 : 0;
+        const isAlike = literals + ALIKE_BYTES - usual <= 2 * ALIKE_BYTES;
+        // Something was found amid the noise: there may be more.
+        if (!isAlike && alike >= ALIKE_COUNT) mayRepeat = false;
+        alike = isAlike ? alike + 1 : 0;
         usual = alike > 0 ? min(usual, literals) : literals;
-        if (alike > ALIKE_COUNT && alike % ALIKE_COUNT != 0) next = min(at + usual, startMax);
+        if (mayRepeat && isAlike && alike % ALIKE_COUNT == 0 && distance == literals + matched) {
+          const repeats = countRepeats(at, literals, matched, startMax);
+          to = writeRepeats(to, at, literals, matched, repeats);
+          next = anchor = at + repeats * distance;
+          noiseEnd = anchor - matched;
+          // The next one is searched, and if it is alike this goes on.
+          if (repeats == REPEATS_MAX) alike += ALIKE_COUNT - 1;
+        } else if (alike > ALIKE_COUNT && alike % ALIKE_COUNT != 0) next = min(at + usual, startMax);
       }
       word = load<u64>(next);
       slot = slotOf<Place>(word);
@@ -105,6 +123,35 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
   if (last >= 15) to = writeLength(to, last - 15);
   memory.copy(to, anchor, last);
   return to + last - target;
+}
+
+/** Returns how many records from `at` on, before `end`, have what the one before them has behind its noise, and begin otherwise. */
+function countRepeats(at: usize, noise: usize, same: usize, end: usize): usize {
+  const length = noise + same;
+  let count: usize = 0;
+  for (; count < REPEATS_MAX && at + length <= end; count += 1, at += length)
+    if (
+      load<u32>(at) == load<u32>(at - length) ||
+      inline.always(commonLength(at + noise, at - same, same)) < same
+    )
+      break;
+  return count;
+}
+
+function writeRepeats(to: usize, at: usize, noise: usize, same: usize, count: usize): usize {
+  for (; count > 0; count -= 1, at += noise + same)
+    to = inline.always(writeSequence(to, at, noise, noise + same, same));
+  return to;
+}
+
+function writeSequence(to: usize, from: usize, literals: usize, distance: usize, matched: usize): usize {
+  const extra = matched - MATCH_BYTES_MIN;
+  store<u8>(to++, <u8>((min<usize>(literals, 15) << 4) | min<usize>(extra, 15)));
+  if (literals >= 15) to = writeLength(to, literals - 15);
+  copyOver(from, to, to + literals);
+  to += literals;
+  store<u16>(to, <u16>distance);
+  return extra >= 15 ? writeLength(to + 2, extra - 15) : to + 2;
 }
 
 /** Decompresses `length` bytes at `from` to exactly `room` bytes at `to`. Returns `room`, or 2^32 - 1 if they are no such block. */

@@ -5,7 +5,7 @@
  *
  * Invariants:
  * - Behind everything that is reserved there are `SLACK_BYTES` that may be read and written over: copies and loads go in
- *   steps of 8 and 16 bytes.
+ *   steps of up to 32 bytes.
  */
 
 const SLACK_BYTES: usize = 32;
@@ -38,13 +38,14 @@ export function roomOf(length: usize): usize {
   return max(length, 128 << 20);
 }
 
-/** Copies to `[to, end)` and up to 15 bytes more, always at least 16. Source and target do not overlap within 16 bytes. */
+/** Copies to `[to, end)` and up to 31 bytes more, always at least 16. Source and target do not overlap within 16 bytes. */
 export function copyOver(from: usize, to: usize, end: usize): void {
-  do {
-    v128.store(to, v128.load(from));
-    to += 16;
-    from += 16;
-  } while (to < end);
+  v128.store(to, v128.load(from));
+  // Every round of a loop checks the stack: most keys take none.
+  for (; to + 16 < end; to += 32, from += 32) {
+    v128.store(to, v128.load(from, 16), 16);
+    v128.store(to, v128.load(from, 32), 32);
+  }
 }
 
 /** Returns how many leading bytes two places have in common, at most `most`. Reads up to 15 bytes more. */

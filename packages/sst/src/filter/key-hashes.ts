@@ -1,5 +1,5 @@
 /** The hashes of the distinct keys of a file, gathered while it is written: eight bytes per key. */
-import { type Hash64, hashWords } from '@clortho/base';
+import { type Hash64, hashWords, unfilledMemory } from '@clortho/base';
 
 /** 64-bit hashes as pairs of 32-bit halves. */
 export interface HashPairs {
@@ -18,7 +18,7 @@ export class KeyHashes implements HashPairs {
 
   /** Begins without any, and with room for so many: what is not used takes no memory, and growing copies all. */
   constructor(expected = 0) {
-    this.halves = new Uint32Array(2 * Math.max(HASHES_LEAST, expected));
+    this.halves = new Uint32Array(unfilledMemory(8 * Math.max(HASHES_LEAST, expected)));
   }
 
   /** Hashes and appends the keys `bytes[start + offsets[i], start + offsets[i + 1])` for i in `[from, to)`. */

@@ -127,6 +127,27 @@ describe('records of one layout', () => {
     expect(storedBytes(records(300, 50, 1))).toBeLessThan(300 * 55.2);
   });
 
+  it('do so after a shorter run of their zeros, which is found first', () => {
+    for (let zeros = 5; zeros < 50; zeros += 1) {
+      const before = noise(100, 7).fill(0, 20, 20 + zeros);
+      expect(storedBytes(before, records(300, 50, 1))).toBeLessThan(before.length + 300 * 55.2);
+    }
+  });
+
+  it('may differ from the one before in any byte', () => {
+    const all = records(45, 14, 1);
+    for (let at = 0; at < all.length; at += 1) {
+      const raw = all.with(at, 1);
+      expect(same(uncompressedByOthers(lz4.compress(raw), raw.length), raw)).toBe(true);
+    }
+  });
+
+  it('may lie further apart than an offset reaches', () => {
+    const record = (seed: number): Uint8Array => noise(70_000, seed).fill(0, 20);
+    const raw = Buffer.concat([record(1), record(2), record(3)]);
+    expect(same(uncompressedByOthers(lz4.compress(raw), raw.length), raw)).toBe(true);
+  });
+
   it('may end anywhere, also where the search would leap beyond the end', () => {
     const all = records(30, 2000, 1);
     for (let length = all.length - 4100; length <= all.length; length += 7) {
