@@ -47,7 +47,9 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   const isSmall = bytesOf(runs) < options.baseBytesMin && unresolvedIn(runs) < options.baseUnresolvedMin;
   const hasDeletes = runs.some(({ files }) => files.some((file) => mergedDeletes(file) > 0));
   if (runs.length === 0 || (!areTooMany && isSmall && !hasDeletes)) return undefined;
-  const parts = freeParts(state, runs, overlappingCurrent(state, runs), options);
+  const current = overlappingCurrent(state, runs);
+  if (!areTooMany && !hasDeletes && isOneLightPart(runs, current, options)) return undefined;
+  const parts = freeParts(state, runs, current, options);
   const bytes = parts.reduce((sum, { deltaBytes }) => sum + deltaBytes, 0);
   if (!areTooMany && isSmall && bytes < options.baseBytesMin) return undefined;
   const isDue = (part: BasePart): boolean =>
@@ -61,6 +63,16 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
     ? `${count} delta runs are more than ${options.deltaRunsMax}`
     : `${Math.round(part.deltaBytes)} bytes of delta over ${bytesOf(part.current)} of current`;
   return planBase(state, options, part, reason);
+}
+
+/** Tells, without cutting, whether runs go into base whole and are not worth that by their bytes: it is asked after every commit. */
+function isOneLightPart(
+  runs: readonly Run[],
+  current: readonly CompactionFile[],
+  options: KvOptions,
+): boolean {
+  const [above, below] = [bytesOf(runs), bytesOf(current)];
+  return above + below <= options.partBytesMax && above < options.baseFraction * below;
 }
 
 /** Returns how many operands and range deletes runs have; as of deletes, none count that are straight from a commit. */
