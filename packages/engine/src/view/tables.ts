@@ -9,6 +9,7 @@
 
 import { type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
 import { type BlockCache, blockCache, type MissCurve } from '@clortho/block-cache';
+import { bytesOf } from '@clortho/compaction';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { copyInTurns, Pace } from '../pace.ts';
@@ -21,7 +22,7 @@ import type { MergeRead, StoredFile, StoredFiles, VanishedFile } from './stored-
 
 /** Files up to this part of the budget of open files are kept whole when they were written here. */
 const WHOLE_FRACTION = 1 / 8;
-/** Without readers, no more than this of a merged run on this machine: V8 collects all garbage whenever array buffers have grown by 8 MB. */
+/** Without readers, no more than this of a merged run or a large base on this machine: V8 collects all garbage whenever array buffers have grown by 8 MB. */
 const UNREAD_BYTES_MAX = 1024 * 1024;
 /** How much a scan reads at once in the end. */
 const READ_AHEAD_BYTES_MAX = 1024 * 1024;
@@ -59,6 +60,8 @@ export interface OpenedFromBytes {
   readonly sst: Sst;
   readonly release: () => void;
 }
+
+type MergeInput = Pick<FileEntry, 'id' | 'tier' | 'bytes'>;
 
 /** The open files of a store. */
 export class Tables implements Shareholder {
@@ -203,12 +206,7 @@ export class Tables implements Shareholder {
    * Keeps the output of a merge of `inputs` near, after `keptBytes` of others: on disk, if there is a cache, and a small one in memory. It is not opened. Returns whether
    * `bytes` is held on to: then it must not change any more, and may be empty once the file is forgotten.
    */
-  keep(
-    file: FileEntry,
-    bytes: Uint8Array,
-    keptBytes: number,
-    inputs: readonly Pick<FileEntry, 'id'>[],
-  ): boolean {
+  keep(file: FileEntry, bytes: Uint8Array, keptBytes: number, inputs: readonly MergeInput[]): boolean {
     const isOnDisk = this.#context.files.keep(file, bytes);
     if (this.#staysInFolder(file, keptBytes, inputs)) return isOnDisk;
     return this.#keepWhole(file, bytes, isOnDisk) || isOnDisk;
@@ -218,7 +216,7 @@ export class Tables implements Shareholder {
   wouldKeep(
     file: Pick<FileEntry, 'tier' | 'bytes'>,
     keptBytes: number,
-    inputs: readonly Pick<FileEntry, 'id'>[],
+    inputs: readonly MergeInput[],
   ): boolean {
     return this.#context.files.diskStats !== undefined || !this.#staysInFolder(file, keptBytes, inputs);
   }
@@ -431,13 +429,16 @@ export class Tables implements Shareholder {
   #staysInFolder(
     { tier, bytes }: Pick<FileEntry, 'tier' | 'bytes'>,
     keptBytes: number,
-    inputs: readonly Pick<FileEntry, 'id'>[],
+    inputs: readonly MergeInput[],
   ): boolean {
     if (!this.isLocal) return false;
     const allBytes = keptBytes + bytes;
     // Here a large merge writes small files, and all of them would fill the budget.
     if (!this.#isSmall(allBytes)) return true;
-    return tier === 'delta' && allBytes > UNREAD_BYTES_MAX && !this.#hasReaders(inputs);
+    // Runs are soon merged again, and of a base that was large before, this would be the first keys only.
+    const base = inputs.filter((input) => input.tier === 'current');
+    const isForReaders = tier === 'delta' || !this.#isSmall(bytesOf(base));
+    return isForReaders && allBytes > UNREAD_BYTES_MAX && !this.#hasReaders(inputs);
   }
 
   /** Tells whether one of these files was read, or more than a few blocks of others are cached. */

@@ -66,3 +66,31 @@ describe('a merged run', () => {
     expect(store.peek('3/3')).toBeInstanceOf(Uint8Array);
   });
 });
+
+describe('of a base that is merged again, and too large to be kept whole', () => {
+  const tuning = { threads: 0, fileBytes: 1.25 * MIB };
+
+  it.each([
+    ['none stays with a handle that only writes', false],
+    ['the first file stays with one that reads', true],
+  ])('%s', async (_, isRead) => {
+    const { objects, registers } = newBackends();
+    const backends = { objects: { ...objects, isLocal: true }, registers };
+    await using store = await open('memory:', {
+      ...backends,
+      tableBytes: 16 * MIB,
+      compaction: 'manual',
+      tuning,
+    });
+    const fill = async (): Promise<void> => {
+      for (let row = 10; row < 40; row += 1) await store.put(String(row), noise(row, MIB / 8));
+    };
+    await fill();
+    await store.compact();
+    await fill();
+    if (isRead) await store.get('39');
+    await store.compact();
+    expect(store.peek('12') !== NOT_RESIDENT).toBe(isRead);
+    expect(await store.get('12')).toEqual(noise(12, MIB / 8));
+  });
+});
