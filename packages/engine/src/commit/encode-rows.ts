@@ -1,14 +1,16 @@
 /** From reduced row sets to the bytes of L0 SSTs, and the edit entries that place them. */
 import { type Clock, type Random, type Steps } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import { BlockEncoder, NEVER, type RowKind, SparePieces, SstWriter } from '@clortho/sst';
+import { BlockEncoder, NEVER, type RowKind, SstWriter } from '@clortho/sst';
+import type { Family } from '../catalog/family.ts';
 import { copyInTurns, Pace } from '../pace.ts';
 import { fileEntryOf } from './file-entry-of.ts';
 import type { ReducedRows, RowPlace, RowSet } from './reduce.ts';
 
-/** Memory for less is not worth keeping, for more too much to keep. */
-const SPARE_BYTES_MIN = 64 * 1024;
-const SPARE_BYTES_MAX = 2 * 1024 * 1024;
+/** A file gets so much more room than the last of its family would have needed, … */
+const ROOM_FACTOR = 1 + 1 / 32;
+/** … and stays there unless it has more than this for its size. */
+const KEPT_ROOM_FACTOR = 1 + 1 / 8;
 /** What a file has beside the bytes of its rows, at most, if they do not shrink: for each row, and for all. */
 const BYTES_PER_ROW = 24;
 const BYTES_PER_FILE = 4096;
@@ -34,8 +36,8 @@ export class RowEncoder {
   readonly #random: Random;
   readonly #blockBytes: number;
   readonly #areWanted: (rows: ReducedRows) => boolean;
-  /** For files in the making. */
-  readonly #spare = new SparePieces();
+  /** By family: the size of its last file, as a part of the most that was expected. */
+  readonly #shrinkage = new WeakMap<Family, number>();
 
   /** `random` salts the files. Rows are let go of once they are encoded, unless they `areWanted`. */
   constructor(clock: Clock, random: Random, blockBytes: number, areWanted: (rows: ReducedRows) => boolean) {
@@ -76,11 +78,8 @@ export class RowEncoder {
   async #fileOf(set: RowSet, blocks: BlockEncoder | undefined, pace: Pace): Promise<EncodedRows> {
     const { shard, family, rows, rangeDeletes } = set;
     const expectedBytes = expectedOf(rows);
-    const isKept = expectedBytes >= SPARE_BYTES_MIN && expectedBytes <= SPARE_BYTES_MAX;
-    const spare = isKept ? this.#spare : undefined;
     const writer = new SstWriter({
-      expectedBytes,
-      spare,
+      expectedBytes: Math.ceil(expectedBytes * Math.min(1, ROOM_FACTOR * (this.#shrinkage.get(family) ?? 1))),
       timestamps: 'absent',
       blockBytes: this.#blockBytes,
       codec: family.record.codec,
@@ -102,10 +101,11 @@ export class RowEncoder {
     }
     for (const { start, end } of rangeDeletes) writer.addRangeDelete({ start, end, timestamp: 0 });
     const summary = writer.finish();
+    this.#shrinkage.set(family, summary.bytes / expectedBytes);
     const tree = { family: family.record.number, tier: 'delta', level: 0, run: 0, uniform: true } as const;
     return {
       place: { shard, family },
-      bytes: await inOnePiece(writer.take(), spare, this.#clock),
+      bytes: await inOnePiece(writer.take(), this.#clock),
       rows: rangeDeletes.length === 0 && this.#areWanted(rows) ? rows : undefined,
       entry: (id) => fileEntryOf(summary, { id, ...tree }),
     };
@@ -137,15 +137,10 @@ function expectedOf({ columns, order }: ReducedRows): number {
   return Math.ceil(share * columns.length) + order.length * BYTES_PER_ROW + BYTES_PER_FILE;
 }
 
-/** Returns the bytes of a file in memory that has no room for more; that of `pieces` goes to `spare`. */
-async function inOnePiece(
-  pieces: readonly Uint8Array[],
-  spare: SparePieces | undefined,
-  clock: Clock,
-): Promise<Uint8Array> {
+/** Returns the bytes of a file in memory that has little room for more. */
+async function inOnePiece(pieces: readonly Uint8Array[], clock: Clock): Promise<Uint8Array> {
   const [only] = pieces;
-  if (only !== undefined && pieces.length === 1 && only.length === only.buffer.byteLength) return only;
-  const bytes = await copyInTurns(pieces, clock);
-  if (spare !== undefined) for (const piece of pieces) spare.give(piece);
-  return bytes;
+  const fits =
+    only !== undefined && pieces.length === 1 && only.buffer.byteLength <= KEPT_ROOM_FACTOR * only.length;
+  return fits ? only : copyInTurns(pieces, clock);
 }

@@ -130,6 +130,14 @@ function* reduceColumns(columns: Columns): Steps<ReducedRows> {
   const order = yield* sortKeySlicesInSteps(bytes, keyStarts, keyEnds, ties);
   const kinds = new Uint8Array(order.length);
   const values = new Map<number, Uint8Array>();
+  // As most groups are: puts of different keys.
+  if (
+    ranges.length === 0 &&
+    !ties.includes(1) &&
+    !columns.kinds.includes(DELETE) &&
+    !columns.kinds.includes(MERGE)
+  )
+    return { columns, order, kinds: kinds.fill(PUT), values };
   // In place of a time, each has the number of operations before it.
   const wipes =
     order.length === 0 || ranges.length === 0

@@ -57,7 +57,11 @@ export function parseBatch(
     throw new ClorthoError('CLORTHO_INVALID', 'a batch has at least one operation');
   const parser = new BatchParser(operations.length, familyOf, memory);
   try {
-    for (const operation of operations as readonly Operation[]) parser.add(operation);
+    for (let at = 0; at < operations.length; at += 1) {
+      parser.add(operations[at] as Operation);
+      if (parser.expectsPlainPuts && at + 1 < operations.length)
+        at += parser.addPlainPuts(operations, at + 1);
+    }
   } finally {
     parser.families.at(-1)?.trim(memory);
   }
@@ -73,6 +77,8 @@ class BatchParser implements ParsedBatch {
   families: readonly OperationsBuilder[] = NONE;
   readonly operations: number;
   bytes = 0;
+  /** Whether the last operation was a put of bytes, to a family that does not check its values. */
+  expectsPlainPuts = false;
   readonly #familyOf: (name: string | undefined) => Family;
   readonly #memory: BatchMemory;
   /** The operations on the family of the last one, and its name as it was given. */
@@ -103,11 +109,13 @@ class BatchParser implements ParsedBatch {
     // Before the value: a getter may write, too, and the bytes of a text last only until then.
     const { type, family: name } = operation;
     if (type === 'deleteRange') {
+      this.expectsPlainPuts = false;
       this.#addRange(operation, name);
       return;
     }
     const kind = kindOf(type);
-    const key = keyBytes(operation.key);
+    const givenKey = operation.key;
+    const key = keyBytes(givenKey);
     const given = type === 'del' ? undefined : operation.value;
     const value = kind === DELETE ? EMPTY_BYTES : valueBytes(given as Bytes);
     const target = this.#target(name, key.length + value.length);
@@ -115,9 +123,19 @@ class BatchParser implements ParsedBatch {
     const { family } = target;
     const operator = kind === MERGE ? requireOperator(family) : family.operator;
     if (operator !== undefined && given !== undefined) checkValue(operator, given);
+    this.expectsPlainPuts = key === givenKey && value === given && operator === undefined;
     if (!hasCondition(operation)) return;
     if (type !== 'put') refuseCondition();
     this.#expect(family, key, operation);
+  }
+
+  /** Adds the plain puts from a place on that go where the last operation did. Returns how many there were. */
+  addPlainPuts(operations: readonly Operation[], from: number): number {
+    const target = this.#last as OperationsBuilder;
+    const { end, count } = target;
+    target.pushPlainPuts(operations, from, this.#lastName, BATCH_BYTES_MAX - this.bytes);
+    this.bytes += target.end - end;
+    return target.count - count;
   }
 
   #addRange(operation: Extract<Operation, { type: 'deleteRange' }>, name: string | undefined): void {
