@@ -9,6 +9,7 @@
  *
  * Invariants:
  * - The compressed bytes depend on the input alone.
+ * - The table has only places before the one from which the search goes on: it would find that one itself.
  * - Copies go in steps of up to 32 bytes: up to `SLACK_BYTES` behind each buffer are read and written over.
  * - `decompress` trusts nothing: every length is checked before it is used.
  */
@@ -30,8 +31,6 @@ const SKIP_BITS: usize = 5;
 const ALIKE_COUNT: usize = 8;
 const ALIKE_BYTES: usize = 2;
 const LEAP_BYTES_MIN: usize = 12;
-/** Where they are of one length, and all but their noise is the same, so many in a row are only compared with the one before. */
-const REPEATS_MAX: usize = 15;
 const FAILED: usize = 0xffffffff;
 
 /** Compresses `length` bytes at `from` to `to`, where `length + length / 255 + 16` are free. Returns how many it wrote. */
@@ -54,7 +53,6 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
     let usual: usize = 0;
     let alike: usize = 0;
     let noiseEnd = from;
-    let mayRepeat = true;
     while (true) {
       let at: usize;
       let other: usize;
@@ -100,18 +98,14 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
       next = at;
       if (literals < LEAP_BYTES_MIN) usual = 0;
       else {
-        const isAlike = literals + ALIKE_BYTES - usual <= 2 * ALIKE_BYTES;
-        // Something was found amid the noise: there may be more.
-        if (!isAlike && alike >= ALIKE_COUNT) mayRepeat = false;
-        alike = isAlike ? alike + 1 : 0;
+        alike = literals + ALIKE_BYTES - usual <= 2 * ALIKE_BYTES ? alike + 1 : 0;
         usual = alike > 0 ? min(usual, literals) : literals;
-        if (mayRepeat && isAlike && alike % ALIKE_COUNT == 0 && distance == literals + matched) {
-          const repeats = countRepeats(at, literals, matched, startMax);
+        if (alike > 0 && alike % ALIKE_COUNT == 0 && distance == literals + matched) {
+          const repeats = countRepeats<Place>(from, at, literals, matched, startMax);
           to = writeRepeats(to, at, literals, matched, repeats);
           next = anchor = at + repeats * distance;
           noiseEnd = anchor - matched;
-          // The next one is searched, and if it is alike this goes on.
-          if (repeats == REPEATS_MAX) alike += ALIKE_COUNT - 1;
+          alike += repeats;
         } else if (alike > ALIKE_COUNT && alike % ALIKE_COUNT != 0) next = min(at + usual, startMax);
       }
       word = load<u64>(next);
@@ -125,16 +119,23 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
   return to + last - target;
 }
 
-/** Returns how many records from `at` on, before `end`, have what the one before them has behind its noise, and begin otherwise. */
-function countRepeats(at: usize, noise: usize, same: usize, end: usize): usize {
+/**
+ * Returns how many of the records that would be leapt over, from `at` on and before `end`, need no search at all: behind their noise they have
+ * what the one before has, and their noise neither begins nor ends as any did before.
+ */
+function countRepeats<Place>(from: usize, at: usize, noise: usize, same: usize, end: usize): usize {
   const length = noise + same;
   let count: usize = 0;
-  for (; count < REPEATS_MAX && at + length <= end; count += 1, at += length)
-    if (
-      load<u32>(at) == load<u32>(at - length) ||
-      inline.always(commonLength(at + noise, at - same, same)) < same
-    )
-      break;
+  for (; count < ALIKE_COUNT - 1 && at + length <= end; count += 1, at += length) {
+    if (inline.always(commonLength(at + noise, at - same, same)) < same) break;
+    const last = at + noise - MATCH_BYTES_MIN;
+    const firstSlot = slotOf<Place>(load<u64>(at));
+    const lastSlot = slotOf<Place>(load<u64>(last));
+    if (load<u32>(from + <usize>load<Place>(firstSlot)) == load<u32>(at)) break;
+    if (load<u32>(from + <usize>load<Place>(lastSlot)) == load<u32>(last)) break;
+    store<Place>(firstSlot, <Place>(at - from));
+    store<Place>(lastSlot, <Place>(last - from));
+  }
   return count;
 }
 

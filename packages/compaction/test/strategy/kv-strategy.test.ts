@@ -217,6 +217,22 @@ describe('base', () => {
     expect(plan(stateOf(files, { busy: new Set(['c1']) }))).toEqual({ kind: 'nothing' });
   });
 
+  it('takes a part that is heavy although the whole is light', () => {
+    const files = [
+      delta({ id: 'd1', run: 1, keys: ['a', 'f'], bytes: 300 }),
+      delta({ id: 'd2', run: 1, keys: ['f', 'z'], bytes: 10 }),
+      current({ id: 'c1', keys: ['a', 'f'], bytes: 400 }),
+      current({ id: 'c2', keys: ['f', 'z'], bytes: 400 }),
+    ];
+    expect(ids(kvStrategy({ baseBytesMin: 1 })(stateOf(files)))).toEqual([]);
+    expect(ids(kvStrategy({ baseBytesMin: 1, partBytesMax: 600 })(stateOf(files)))).toEqual(['c1', 'd1']);
+  });
+
+  it('takes far too many runs although they are less than half of it', () => {
+    const files = [...runs(100, 100, 100, 100, 100, 100, 100), current({ id: 'c1', bytes: 4000 })];
+    expect(plan(stateOf(files))).toMatchObject({ output: 'base' });
+  });
+
   it('cuts a large merge where a current file begins', () => {
     const cutting = manualStrategy({ partBytesMax: 500 });
     const files = [

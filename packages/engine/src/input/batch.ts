@@ -123,7 +123,7 @@ class BatchParser implements ParsedBatch {
     const { family } = target;
     const operator = kind === MERGE ? requireOperator(family) : family.operator;
     if (operator !== undefined && given !== undefined) checkValue(operator, given);
-    this.expectsPlainPuts = key === givenKey && value === given && operator === undefined;
+    this.expectsPlainPuts = key === givenKey && value === given && value.length > 0 && operator === undefined;
     if (!hasCondition(operation)) return;
     if (type !== 'put') refuseCondition();
     this.#expect(family, key, operation);

@@ -172,6 +172,15 @@ describe('reducing a group of batches', () => {
     expect(copied).toBeLessThanOrEqual(10 * 1000);
   });
 
+  it('drops a put that a later range delete covers, though no key comes twice', () => {
+    const operations: Operation[] = [
+      { type: 'put', key: 'a', value: '1' },
+      { type: 'deleteRange', start: 'a', end: 'b' },
+    ];
+    const batch = parseBatch(operations, byName, new BatchMemory());
+    expect(allSteps(reduceBatches([batch], newShardMap([]))).flatMap(rowsOf)).toEqual([]);
+  });
+
   it('takes copies: what a caller changes afterwards is not written', () => {
     const bytes = Buffer.from('before');
     const batch = parseBatch([{ type: 'put', key: bytes, value: bytes }], byName, new BatchMemory());

@@ -15,6 +15,9 @@ const bytesArbitrary = fc
       fc
         .tuple(fc.integer({ min: 8, max: 90 }), fc.nat(40), fc.nat())
         .map(([noiseBytes, count, seed]) => records(count, noiseBytes, seed)),
+      fc
+        .tuple(fc.integer({ min: 1, max: 30 }), fc.nat(25), fc.nat(25), fc.nat())
+        .map(([cycle, start, rest, seed]) => recurring(records(50, 50, seed), cycle, start, 50 - rest)),
       fc.constant(new TextEncoder().encode('the same phrase again and again, ')),
       fc.constant(Uint8Array.from({ length: 3000 }, (_, index) => (index * index * 31) >> 3)),
     ),
@@ -134,6 +137,24 @@ describe('records of one layout', () => {
     }
   });
 
+  it.each([
+    ['all', 0, 50],
+    ['the beginning', 0, 30],
+    ['the end', 20, 50],
+  ])('take less, and read as they were, where %s of their noise comes again', (_, start, end) => {
+    for (let cycle = 10; cycle <= 70; cycle += 1) {
+      const raw = recurring(records(300, 50, 1), cycle, start, end);
+      const stored = lz4.compress(raw).slice();
+      expect(same(lz4Portable.decompress(stored, raw.length), raw)).toBe(true);
+      expect(stored.length).toBeLessThan(300 * 55 - (300 - 2 * cycle) * (end - start - 5));
+    }
+  });
+
+  it('end with five literals, as the format demands', () => {
+    for (let count = 1; count <= 40; count += 1)
+      expect([...lz4.compress(records(count, 50, 1)).subarray(-5)]).toEqual([0, 0, 0, 0, 0]);
+  });
+
   it('may differ from the one before in any byte', () => {
     const all = records(45, 14, 1);
     for (let at = 0; at < all.length; at += 1) {
@@ -172,6 +193,13 @@ describe('records of one layout', () => {
 function records(count: number, noiseBytes: number, seed: number): Uint8Array {
   const bytes = noise(count * (noiseBytes + 50), seed);
   for (let end = bytes.length; end > 0; end -= noiseBytes + 50) bytes.fill(0, end - 50, end);
+  return bytes;
+}
+
+/** Lets the bytes `[start, end)` of records of 100 come again after so many. */
+function recurring(bytes: Uint8Array, cycle: number, start: number, end: number): Uint8Array {
+  for (let at = 0; at + 100 * cycle < bytes.length; at += 100)
+    bytes.copyWithin(at + 100 * cycle + start, at + start, at + end);
   return bytes;
 }
 
