@@ -33,7 +33,7 @@ const ALIKE_BYTES: usize = 2;
 const LEAP_BYTES_MIN: usize = 12;
 const FAILED: usize = 0xffffffff;
 
-/** Compresses `length` bytes at `from` to `to`, where `length + length / 255 + 16` are free. Returns how many it wrote. */
+/** Compresses `length` bytes at `from` to `to`, where `length + length / 255 + 16` and the slack are free. Returns how many it wrote. */
 export function compress(from: usize, length: usize, to: usize): usize {
   // Places in a short input fit 16 bits, and are all within reach of an offset.
   return length <= OFFSET_MAX ? compressWith<u16>(from, length, to) : compressWith<u32>(from, length, to);
@@ -65,7 +65,7 @@ function compressWith<Place>(from: usize, length: usize, target: usize): usize {
         const first = <u32>word;
         other = from + <usize>load<Place>(slot);
         store<Place>(slot, <Place>(at - from));
-        word = load<u64>(next);
+        word = load<u64>(min(next, startMax)); // A step may be longer than the slack.
         slot = slotOf<Place>(word);
         if (load<u32>(other) == first && (sizeof<Place>() == 2 || at - other <= OFFSET_MAX)) break;
       } while (true);

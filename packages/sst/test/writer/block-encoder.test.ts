@@ -99,6 +99,29 @@ describe('a block encoder', () => {
     expect(() => [...encoder.blocks(Uint32Array.of(0), Uint8Array.of(PUT))]).toThrow(/released/);
   });
 
+  it('leaps over noise to the very end of its memory, and reads nothing beyond', () => {
+    // In a process of its own, whose memory has not grown yet. After the long key, the noise lies behind the room for what it becomes.
+    const script = `
+      import { createHash } from 'node:crypto';
+      import { BlockEncoder } from '${new URL('../../dist/linked/index.js', import.meta.url).href}';
+      const noise = createHash('shake256', { outputLength: 65_600 }).digest();
+      const bytesBehind = (length, keyBytes) => {
+        const bytes = new Uint8Array(length);
+        bytes.set(noise, 70_000);
+        const [keyStarts, keyEnds, valueEnds] = [[0, 70_000], [40_000, 70_000 + keyBytes], [70_000, 135_536 + keyBytes]];
+        const encoder = BlockEncoder.begin({ bytes, keyStarts, keyEnds, valueEnds }, { blockBytes: 32_768, codec: 'lz4' });
+        const [, { payload }] = encoder.blocks([0, 1], [0, 0]);
+        encoder.release();
+        return payload.buffer.byteLength - payload.byteOffset - payload.length;
+      };
+      const length = 200_000 + bytesBehind(200_000, 1) - 32;
+      console.log(String(Math.min(...Array.from({ length: 32 }, (_, more) => bytesBehind(length, 1 + more)))));`;
+    const printed = execFileSync(process.execPath, ['--input-type=module', '-e', script], {
+      encoding: 'utf8',
+    });
+    expect(Number(printed)).toBeLessThan(64);
+  });
+
   it('is not there where no memory can be had for it, as under `ulimit -v`, and that is found out once', () => {
     const script = `
       import { BlockEncoder } from '${new URL('../../dist/linked/index.js', import.meta.url).href}';
