@@ -5,7 +5,7 @@
  * - Nothing is visible before completion, which is one request; a failure aborts the upload, so that no parts stay. Its caller
  *   does not wait for that.
  */
-import type { CompletedPart } from '@aws-sdk/client-s3';
+import type { CompletedPart, CreateMultipartUploadRequest, S3Client } from '@aws-sdk/client-s3';
 import { limiter, withEither } from '@clortho/base';
 import { presentError } from '../backend/object-backend.ts';
 import type { ObjectCounters } from '../object-store.ts';
@@ -37,7 +37,7 @@ export async function putMultipart(
   if (write.ifAbsent && (await reads.head(key, signal)) !== undefined) throw presentError(name, key);
   const UploadId = await connection.request(signal, async ({ client, sdk, options }) => {
     counters.puts += 1;
-    const input = { Bucket, Key: key, Metadata: { ...write.metadata } };
+    const input = { Bucket, Key: key, Metadata: { ...write.metadata }, ...(await checksumsOf(client)) };
     const answer = await client.send(new sdk.CreateMultipartUploadCommand(input), options);
     return required(answer.UploadId, 'UploadId', key);
   });
@@ -54,6 +54,17 @@ export async function putMultipart(
     connection.cleanUp((ending) => abortUpload(connection, key, UploadId, ending));
     throw error;
   }
+}
+
+/**
+ * The SDK gives parts a checksum by itself, and a completion may name these only if the upload was begun with them. The default type is a
+ * checksum of their checksums, which no read can be compared with.
+ */
+async function checksumsOf(
+  client: S3Client,
+): Promise<Pick<CreateMultipartUploadRequest, 'ChecksumAlgorithm' | 'ChecksumType'>> {
+  const areSent = (await client.config.requestChecksumCalculation()) === 'WHEN_SUPPORTED';
+  return areSent ? { ChecksumAlgorithm: 'CRC32', ChecksumType: 'FULL_OBJECT' } : {};
 }
 
 /** S3 sends the status 200 before it knows the outcome, and the SDK sees an error in the body only if that ends with its very tag. */

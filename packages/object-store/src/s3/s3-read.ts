@@ -3,7 +3,7 @@ import type { Readable } from 'node:stream';
 import { ClorthoError } from '@clortho/base';
 import { absentError, type BackendGet, rangeEnd } from '../backend/object-backend.ts';
 import { NO_GET } from '../backend/places.ts';
-import { isKey } from '../key.ts';
+import { compareKeys, isKey } from '../key.ts';
 import type { ObjectCounters, ObjectEntry } from '../object-store.ts';
 import type { FirstRequest, Hedge, HedgedSend } from './hedge.ts';
 import type { GetAnswer } from './range-gets.ts';
@@ -115,11 +115,13 @@ export function s3Reads(
   };
 
   const list: S3Reads['list'] = async function* (prefix, after, signal) {
+    // Some services begin there even if it lies before the prefix, and end at the first key without that.
+    const start = after === '' || compareKeys(after, prefix) < 0 ? {} : { StartAfter: after };
     let token: string | undefined;
     do {
       const page = await connection.request(signal, async ({ client, sdk, options }) => {
         counters.lists += 1;
-        const position = token === undefined ? { StartAfter: after } : { ContinuationToken: token };
+        const position = token === undefined ? start : { ContinuationToken: token };
         const query = { Bucket, Prefix: prefix, EncodingType: 'url' as const, ...position };
         const answer = await client.send(new sdk.ListObjectsV2Command(query), options);
         // The SDK takes an empty body for an empty listing.

@@ -26,6 +26,10 @@ export interface Upload {
   readonly key: string;
   readonly initiatedMs: number;
   readonly headers: Readonly<Record<string, string>>;
+  /** Whether it was begun with CRC-32 as the checksum of its parts. */
+  readonly hasCrc32: boolean;
+  /** Whether the object is to have that of all its bytes. */
+  readonly isFullObject: boolean;
   readonly parts: Map<number, StoredObject>;
 }
 

@@ -3,6 +3,7 @@
  *
  * Invariants:
  * - Nothing is visible under the key before completion, and completion is one step.
+ * - A completion names the CRC-32 of every part if the upload was begun with that algorithm, and of none otherwise.
  */
 import { createHash } from 'node:crypto';
 import { type Clock, concatBytes, type Random } from '@clortho/base';
@@ -10,9 +11,9 @@ import { type Bucket, isoTime, type StoredObject, type Upload } from './buckets.
 import { checkWriteConditions } from './conditions.ts';
 import { countOf } from './listing.ts';
 import { checksumHeader, keptHeaders, storedObject } from './objects.ts';
-import { payloadOf } from './payload.ts';
+import { crc32Base64, payloadOf } from './payload.ts';
 import { S3Error } from './s3-error.ts';
-import type { S3Answer, S3Request } from './s3-request.ts';
+import { headerOf, type S3Answer, type S3Request } from './s3-request.ts';
 import { document, element, elementsOf, textOf } from './xml.ts';
 
 /** The smallest part that is not the last. */
@@ -24,7 +25,16 @@ export function createUpload(bucket: Bucket, request: S3Request, clock: Clock, r
   const id = [0, 1, 2, 3].map(() => random.uint32().toString(16).padStart(8, '0')).join('');
   const initiatedMs = clock.now() / 1000;
   const headers = keptHeaders(request.headers);
-  bucket.uploads.set(id, { key: request.key, initiatedMs, headers, parts: new Map() });
+  const hasCrc32 = headerOf(request.headers, 'x-amz-checksum-algorithm') === 'CRC32';
+  const isFullObject = hasCrc32 && headerOf(request.headers, 'x-amz-checksum-type') === 'FULL_OBJECT';
+  bucket.uploads.set(id, {
+    key: request.key,
+    initiatedMs,
+    headers,
+    hasCrc32,
+    isFullObject,
+    parts: new Map(),
+  });
   const result = [element('Bucket', request.bucket), element('Key', request.key), element('UploadId', id)];
   return { status: 200, body: document('InitiateMultipartUploadResult', result) };
 }
@@ -37,6 +47,8 @@ export function uploadPart(bucket: Bucket, request: S3Request, clock: Clock): S3
     throw new S3Error(400, 'InvalidArgument', 'Part number must be an integer between 1 and 10000');
   }
   const part = storedObject(payloadOf(request), {}, clock);
+  if (upload.hasCrc32 && part.crc32 === undefined)
+    throw new S3Error(400, 'InvalidRequest', `part ${number} lacks the checksum of its upload`);
   upload.parts.set(number, part);
   return { status: 200, headers: { etag: `"${part.etag}"`, ...checksumHeader(part) } };
 }
@@ -48,12 +60,13 @@ export function completeUpload(bucket: Bucket, request: S3Request, clock: Clock)
   checkWriteConditions(request.headers, bucket.objects.get(upload.key));
   const digests = concatBytes(parts.map((part) => Buffer.from(part.etag, 'hex')));
   const etag = `${createHash('md5').update(digests).digest('hex')}-${parts.length}`;
+  const bytes = concatBytes(parts.map((part) => part.bytes));
   bucket.objects.set(upload.key, {
-    bytes: concatBytes(parts.map((part) => part.bytes)),
+    bytes,
     etag,
     modifiedMs: clock.now() / 1000,
     headers: upload.headers,
-    crc32: undefined,
+    crc32: upload.isFullObject ? crc32Base64(bytes) : undefined,
   });
   bucket.uploads.delete(request.query.get('uploadId') as string);
   const result = [
@@ -129,14 +142,15 @@ function namedParts(upload: Upload, xml: string): StoredObject[] {
   const named = elementsOf(xml, 'Part').map((part) => ({
     number: Number(textOf(part, 'PartNumber')),
     etag: textOf(part, 'ETag')?.replaceAll('"', ''),
+    crc32: textOf(part, 'ChecksumCRC32'),
   }));
   if (named.length === 0) throw new S3Error(400, 'MalformedXML', 'The XML you provided was not well-formed');
   if (named.some(({ number }, index) => number <= (named[index - 1]?.number ?? 0))) {
     throw new S3Error(400, 'InvalidPartOrder', 'The parts are not in ascending order');
   }
-  return named.map(({ number, etag }, index) => {
+  return named.map(({ number, etag, crc32 }, index) => {
     const part = upload.parts.get(number);
-    if (part === undefined || part.etag !== etag)
+    if (part === undefined || part.etag !== etag || crc32 !== (upload.hasCrc32 ? part.crc32 : undefined))
       throw new S3Error(400, 'InvalidPart', `part ${number} differs`);
     if (part.bytes.length < PART_BYTES_MIN && index < named.length - 1) {
       throw new S3Error(

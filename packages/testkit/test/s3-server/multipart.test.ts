@@ -68,6 +68,24 @@ test('a completion names its parts exactly', () => {
   expect(send('GET /bkt/k').text).toBe('last');
 });
 
+test.each([
+  { isDeclared: true, isNamed: true, code: undefined },
+  { isDeclared: false, isNamed: false, code: undefined },
+  { isDeclared: true, isNamed: false, code: 'InvalidPart' },
+  { isDeclared: false, isNamed: true, code: 'InvalidPart' },
+])('checksums of parts, declared: $isDeclared, named: $isNamed', ({ isDeclared, isNamed, code }) => {
+  const { send } = testBucket();
+  const begun = send('POST /bkt/k?uploads', '', isDeclared ? { 'x-amz-checksum-algorithm': 'CRC32' } : {});
+  const upload = `/bkt/k?uploadId=${textOf(begun.text, 'UploadId')}`;
+  expect(send(`PUT ${upload}&partNumber=1`, '').code).toBe(isDeclared ? 'InvalidRequest' : undefined);
+  const { etag } = send(`PUT ${upload}&partNumber=1`, '', { 'x-amz-checksum-crc32': 'AAAAAA==' }).headers;
+  const checksum = isNamed ? '<ChecksumCRC32>AAAAAA==</ChecksumCRC32>' : '';
+  const part = `<Part><PartNumber>1</PartNumber><ETag>${etag}</ETag>${checksum}</Part>`;
+  expect(send(`POST ${upload}`, `<CompleteMultipartUpload>${part}</CompleteMultipartUpload>`).code).toBe(
+    code,
+  );
+});
+
 test('an aborted upload is gone', () => {
   const { send } = testBucket();
   const { id } = begin(send);
