@@ -6,9 +6,9 @@ import { codeOf } from './s3-failure.ts';
 import type { S3ObjectStoreOptions } from './s3-options.ts';
 
 /**
- * Creates the bucket of `options`; one that the account owns already is no error.
+ * Creates the bucket of `options`; one that the account may list is left as it is, whoever owns it.
  *
- * @throws {ClorthoError} `CLORTHO_CONFLICT` if the name belongs to another account; `CLORTHO_INVALID` if it is
+ * @throws {ClorthoError} `CLORTHO_CONFLICT` if the name is taken otherwise; `CLORTHO_INVALID` if it is
  *   no name; `CLORTHO_UNAVAILABLE`.
  */
 export async function createBucket(options: S3ObjectStoreOptions): Promise<void> {
@@ -19,6 +19,12 @@ export async function createBucket(options: S3ObjectStoreOptions): Promise<void>
   const location = region === 'us-east-1' ? {} : { CreateBucketConfiguration: { LocationConstraint } };
   try {
     await connection.request(undefined, async ({ client, sdk }) => {
+      // In the first region, to create one again resets its access lists. Whatever is wrong, creating says it better.
+      const isThere = await client.send(new sdk.HeadBucketCommand({ Bucket })).then(
+        () => true,
+        () => false,
+      );
+      if (isThere) return;
       try {
         await client.send(new sdk.CreateBucketCommand({ Bucket, ...location }));
       } catch (error) {

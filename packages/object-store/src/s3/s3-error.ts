@@ -46,7 +46,7 @@ export function s3Error(cause: unknown, place: S3Place): ClorthoError {
     );
   }
   // Whatever the status: what the answer would have said, nobody knows.
-  if (isInterrupted(cause))
+  if (isInterrupted(cause) || code === 'RequestTimeout')
     return error('CLORTHO_UNAVAILABLE', 'the request failed', `store=${place.name} ${reason}`);
   if (code === 'CredentialsProviderError') {
     return error('CLORTHO_UNAVAILABLE', 'no credentials were found', `store=${place.name} ${reason}`);

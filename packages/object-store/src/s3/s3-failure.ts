@@ -94,6 +94,8 @@ export function codeOf(error: unknown): string {
 
 /** Returns the HTTP status of the answer, or `undefined` if there was none. */
 export function statusOf(error: unknown): number | undefined {
+  // Also from within a 200, of which the SDK makes a 503.
+  if (codeOf(error) === 'PreconditionFailed') return 412;
   return (error as { $metadata?: { httpStatusCode?: number } }).$metadata?.httpStatusCode;
 }
 
@@ -121,7 +123,9 @@ export function refusesCredentials(error: unknown): boolean {
 }
 
 function isUntold(error: unknown): boolean {
-  return statusOf(error) === 403 && (error as { Code?: unknown }).Code === undefined;
+  // A token that has expired is a 400.
+  const status = statusOf(error);
+  return (status === 403 || status === 400) && (error as { Code?: unknown }).Code === undefined;
 }
 
 /** Tells whether a HEAD was refused, for its time perhaps: the clock of this machine is minutes off, which the next client knows. */

@@ -6,8 +6,10 @@
  *
  * Invariants:
  * - A socket that falls silent ends its request, with a body or without.
+ * - An answer that ends before its body was sent ends the connection: Node sends no more, and would keep it from all other requests.
  */
 
+import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import type { S3Client } from '@aws-sdk/client-s3';
 import { isBytes } from '@clortho/base';
@@ -28,7 +30,12 @@ export function allowSlowUploads(handler: RequestHandler, requestTimeoutMs: numb
     const body: unknown = request.body;
     if (!isBytes(body) || body.length <= PIECE_BYTES) return handle(request, options);
     const requestTimeout = requestTimeoutMs + body.length / BYTES_PER_MS_MIN;
-    return handle({ ...request, body: Readable.from(piecesOf(body)) }, { ...options, requestTimeout });
+    const pieces = Readable.from(piecesOf(body));
+    return handle({ ...request, body: pieces }, { ...options, requestTimeout }).then((answered) => {
+      const answer = answered.response.body as IncomingMessage;
+      answer.once('end', () => pieces.readableEnded || answer.socket.destroy());
+      return answered;
+    });
   };
 }
 

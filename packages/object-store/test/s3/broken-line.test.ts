@@ -2,6 +2,7 @@
 
 import type { AddressInfo } from 'node:net';
 import { connect, createServer, type Socket } from 'node:net';
+import { Readable } from 'node:stream';
 import { systemClock } from '@clortho/base';
 import { expect, onTestFinished, test } from 'vitest';
 import { type S3ObjectStoreOptions, s3ObjectStore } from '../../src/index.ts';
@@ -134,7 +135,7 @@ test('a part has the time that it takes on 2 Mbit/s beside three others, and mov
     handle: async (request, options: { readonly requestTimeout?: number } = {}) => {
       timeoutMs = options.requestTimeout ?? 0;
       for await (const piece of request.body) pieces.push(piece);
-      return { response: undefined };
+      return { response: { body: Readable.from([]) } };
     },
   };
   allowSlowUploads(handler, 30_000);

@@ -4,7 +4,7 @@ import { startS3Server } from '@clortho/testkit';
 import { expect, test } from 'vitest';
 import { createBucket, type S3Credentials, s3ObjectStore } from '../../src/index.ts';
 import { bytesOf, failure, failures, keysOf } from '../fixture.ts';
-import { testBucket } from './bucket.ts';
+import { failFirst, testBucket } from './bucket.ts';
 
 const REPLACED = { accessKeyId: 'second-key', secretAccessKey: 'second-secret' };
 
@@ -56,6 +56,16 @@ test('a token that expired is refused, and looked for again with the next call',
   expect(error?.cause).toMatchObject({ name: 'ExpiredToken' });
   server.faults.onRequest = undefined;
   expect(await store.get('a')).toEqual(bytesOf('1'));
+  expect(place.lookups).toBe(2);
+  await store.close();
+});
+
+test('so is one that a HEAD meets, whose answer has no code', async () => {
+  const { server, place, store } = await lookingStore();
+  await store.put('a', bytesOf('1'));
+  failFirst(server, 'HeadObject', [{ kind: 'error', status: 400, code: 'ExpiredToken' }]);
+  await failure(store.head('a'), 'CLORTHO_UNAVAILABLE');
+  expect(await store.head('a')).toMatchObject({ bytes: 1 });
   expect(place.lookups).toBe(2);
   await store.close();
 });

@@ -69,6 +69,18 @@ test('a bucket is created in its region, and again without an error', async () =
   await failure(createBucket({ ...options, bucket: 'No Name' }), 'CLORTHO_INVALID');
 });
 
+test('a bucket that is there is not created again, which would reset its access lists', async () => {
+  const { options, server } = await testBucket();
+  await createBucket(options);
+  expect(server.counters.operations.CreateBucket).toBe(1);
+});
+
+test('a body that the service keeps waiting for in vain is no mistake of the caller', async () => {
+  const { server, store } = await testBucket();
+  server.faults.onRequest = () => ({ kind: 'error', status: 400, code: 'RequestTimeout' });
+  await failure(store.put('k', bytesOf('v')), 'CLORTHO_UNAVAILABLE');
+});
+
 test('a prefix hides everything else in the bucket', async () => {
   const { options, store } = await testBucket();
   const view = s3ObjectStore({ ...options, prefix: 'a/' });

@@ -125,3 +125,16 @@ test('a key that appears during the upload is not overwritten', async () => {
   expect(await store.get('k')).toEqual(bytesOf('first'));
   await other.close();
 });
+
+test('a blob of parts that arrives damaged is fetched again', async () => {
+  const { server, store } = await testBucket();
+  await store.put('k', large);
+  failFirst(server, 'GetObject', [{ kind: 'corruptBody' }]);
+  expect(Buffer.compare(await store.get('k'), large)).toBe(0);
+});
+
+test('a condition that fails inside a successful completion is a conflict', async () => {
+  const { server, store } = await testBucket();
+  failFirst(server, 'CompleteMultipartUpload', [{ kind: 'error', status: 200, code: 'PreconditionFailed' }]);
+  await failure(store.put('k', large, { ifAbsent: true }), 'CLORTHO_CONFLICT');
+});
