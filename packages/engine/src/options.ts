@@ -168,7 +168,7 @@ export interface AwsOptions {
    * it returned. Both services take the same keys.
    */
   readonly credentials?: S3Credentials | (() => Promise<S3Credentials>) | undefined;
-  /** Some S3 gateways compare ETags without their quotes. */
+  /** Some S3 gateways compare ETags without their quotes. Found out by default, for a few requests. */
   readonly unquotedEtags?: boolean | undefined;
   /** The most requests for objects, and connections to S3, at once; 64 by default. Cold reads come to this many per round trip. */
   readonly concurrency?: number | undefined;

@@ -85,7 +85,12 @@ export function awsFailure(store: string, error: unknown): Failure {
   if (CREDENTIALS.has(name) || FORBIDDEN.has(name) || status === 401 || status === 403) {
     return { kind: 'refused', error: failed('CLORTHO_UNAVAILABLE', 'credentials were refused') };
   }
-  const problem = NOT_NOW[name];
+  if (status === 301)
+    return { kind: 'refused', error: failed('CLORTHO_INVALID', 'the bucket is in another region') };
+  if (status === 307)
+    return { kind: 'retryable', error: failed('CLORTHO_UNAVAILABLE', 'the request was redirected') };
+  const isForKey = name.startsWith('KMS.') && status < 500;
+  const problem = isForKey ? 'the key of the encryption cannot be used' : NOT_NOW[name];
   if (problem !== undefined) return { kind: 'refused', error: failed('CLORTHO_UNAVAILABLE', problem) };
   if ((UNREACHABLE.has(code) && !wasConnected) || /did not establish a connection/.test(text)) {
     return { kind: 'retryable', error: failed('CLORTHO_UNAVAILABLE', 'endpoint cannot be reached') };

@@ -24,8 +24,7 @@ function account(service: 'DDB' | 'S3') {
 
 const name = `registers-${process.pid}-${Date.now()}`;
 const dynamoDb = { ...account('DDB'), table: name };
-// Ceph compares the If-Match header with its ETag as it stands, without the quotes that HTTP puts around it.
-const s3 = { ...account('S3'), bucket: name, forcePathStyle: true, unquotedEtags: true };
+const s3 = { ...account('S3'), bucket: name, forcePathStyle: true };
 
 let namespaces = 0;
 

@@ -182,8 +182,6 @@ function backendsOf(
           ...shared,
           bucket: place,
           prefix: `${prefix}/registers/`,
-          // Ceph compares the header with its ETag as it stands; the servers of the test kit take both.
-          unquotedEtags: true,
         })
       : dynamoDbRegisterStore({ ...dynamoDb, ...shared, table: place, prefix });
   opened.push(objects, registers);

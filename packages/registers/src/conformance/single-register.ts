@@ -166,13 +166,13 @@ export const SINGLE_REGISTER_TESTS: Tests = {
       const key = `k${round}`;
       const abort = new AbortController();
       const change = [{ key, expect: 0, value: encodeUtf8('x') }];
-      const swap = store.compareAndSwap(change, { signal: abort.signal });
-      for (let turns = 0; turns < round; turns += 1) await systemClock.sleep(0);
-      abort.abort();
-      const outcome = await swap.then(
+      const swap = store.compareAndSwap(change, { signal: abort.signal }).then(
         (result) => result.applied,
         (error: unknown) => (isClorthoError(error) ? error.code : String(error)),
       );
+      for (let turns = 0; turns < round; turns += 1) await systemClock.sleep(0);
+      abort.abort();
+      const outcome = await swap;
       const [register] = await another.read([key]);
       if (outcome === true) assert.equal(register?.version, 1);
       else if (outcome === 'CLORTHO_ABORTED') assert.equal(register, undefined);

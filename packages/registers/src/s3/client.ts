@@ -1,4 +1,5 @@
 /** The S3 client. */
+import type { IncomingMessage } from 'node:http';
 import type * as Sdk from '@aws-sdk/client-s3';
 import { clientOptions, silenceSdkNotice } from '../cloud-options.ts';
 import { type LazyClient, lazyClient } from '../lazy-client.ts';
@@ -10,6 +11,19 @@ export function s3Client(options: S3RegisterOptions): LazyClient<typeof Sdk, Sdk
   return lazyClient(options, async () => {
     silenceSdkNotice();
     const sdk = await import('@aws-sdk/client-s3');
-    return { sdk, client: new sdk.S3Client({ ...clientOptions(options), forcePathStyle }) };
+    const client = new sdk.S3Client({ ...clientOptions(options), forcePathStyle });
+    endDoomedConnections(client);
+    return { sdk, client };
   });
+}
+
+/** MinIO closes a connection after a 412 without saying so. Nobody could tell what has become of a write that was sent there next. */
+function endDoomedConnections({ config: { requestHandler } }: Sdk.S3Client): void {
+  const handle = requestHandler.handle.bind(requestHandler);
+  requestHandler.handle = async (request, options) => {
+    const answered = await handle(request, options);
+    const { statusCode, headers, socket } = answered.response.body as IncomingMessage;
+    if (statusCode === 412 && headers['server']?.includes('MinIO') === true) socket.destroy();
+    return answered;
+  };
 }

@@ -10,11 +10,11 @@
  *
  * Invariants:
  * - No object is replaced without a condition, and none is deleted.
+ * - No register is written before the service was seen to heed conditions: see `condition-probe.ts`.
  * - 412 is a lost race, 409 and 503 SlowDown are tried again, anything that may have landed is unknown.
  */
 
-import type { PutObjectCommandInput } from '@aws-sdk/client-s3';
-import { ClorthoError, sendOptions } from '@clortho/base';
+import { abortable, ClorthoError, EMPTY_BYTES, sendOptions } from '@clortho/base';
 import { attemptRead, attemptWrite, type Failure } from '../attempts.ts';
 import { awsErrorName, awsFailure, awsStatus } from '../aws-failure.ts';
 import { type RegisterBackend, registerStore, zeroCounters } from '../backend.ts';
@@ -23,15 +23,18 @@ import { lostSwap } from '../compare.ts';
 import { decodeEnvelope, encodeEnvelope } from '../envelope.ts';
 import type { Register, RegisterChange, RegisterStore, SwapResult } from '../register-store.ts';
 import { s3Client } from './client.ts';
+import { type Condition, ConditionProbe, ifMatch, PROBE_KEY } from './condition-probe.ts';
 import { etagCache } from './etag-cache.ts';
 import { objectKey, type S3RegisterOptions } from './options.ts';
+
+type Write = RegisterChange & { readonly value: Uint8Array };
 
 /** How many listed objects are read at a time. */
 const GETS_AT_ONCE = 16;
 
 /**
  * Opens the registers in a bucket. Nothing is sent until the first call, so a missing bucket or refused
- * credentials show there.
+ * credentials show there. On a service that ignores conditions, swaps that would write throw `CLORTHO_UNSUPPORTED`.
  *
  * Keys must be plain object keys: no control characters, no `.`, `..` or empty segments, at most 1,024 bytes
  * with the prefix.
@@ -41,7 +44,8 @@ export function s3RegisterStore(options: S3RegisterOptions): RegisterStore {
 }
 
 function s3Backend(options: S3RegisterOptions): RegisterBackend {
-  const { bucket: Bucket, prefix = '', unquotedEtags = false } = options;
+  const { bucket: Bucket, prefix = '' } = options;
+  let { unquotedEtags } = options;
   const name = `s3://${Bucket}/${prefix}`;
   const counters = zeroCounters();
   const s3 = s3Client(options);
@@ -80,15 +84,45 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
   const read = async (key: string, signal: AbortSignal | undefined): Promise<Register | undefined> =>
     (await get(key, signal))?.register;
 
+  const getForSwap: typeof get = (key, signal) => {
+    counters.reads += 1;
+    counters.registersRead += 1;
+    return get(key, signal);
+  };
+
+  // As a read: whether it has landed does not matter.
+  const probe = new ConditionProbe(name, (condition) =>
+    attemptRead(
+      context,
+      undefined,
+      (error) => awsFailure(name, error),
+      () =>
+        s3.use(async ({ sdk, client }) => {
+          const input = { Bucket, Key: prefix + PROBE_KEY, Body: EMPTY_BYTES, ...condition };
+          try {
+            await client.send(new sdk.PutObjectCommand(input));
+            return false;
+          } catch (error) {
+            if (isLost(error)) return true;
+            throw error;
+          }
+        }),
+    ),
+  );
+
+  /** Writes a register in place of the object with `etag`; without one, where there is none. */
   const put = async (
-    change: RegisterChange & { readonly value: Uint8Array },
-    condition: Pick<PutObjectCommandInput, 'IfMatch' | 'IfNoneMatch'>,
+    change: Write,
+    etag: string | undefined,
+    isUnquoted: boolean,
     signal: AbortSignal | undefined,
   ): Promise<SwapResult> => {
     const { key, expect, value } = change;
     const version = expect + 1;
     const Key = objectKey(prefix, key);
     const Body = encodeEnvelope({ key, version, value });
+    const condition: Condition = etag === undefined ? { IfNoneMatch: '*' } : ifMatch(etag, isUnquoted);
+    await abortable(probe.check(isUnquoted), signal);
     seen.delete(key);
     const current = await attemptWrite(
       context,
@@ -104,14 +138,27 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
     return current === undefined ? { applied: true } : { applied: false, current };
   };
 
+  /** Until a form of ETags has won once, a refusal may be for the quotes: then the object is still the same. */
+  const replace = async (
+    change: Write,
+    etag: string,
+    signal: AbortSignal | undefined,
+  ): Promise<SwapResult> => {
+    if (unquotedEtags !== undefined) return put(change, etag, unquotedEtags, signal);
+    let result = await put(change, etag, false, signal);
+    const isForQuotes = !result.applied && (await getForSwap(change.key, signal))?.etag === etag;
+    if (isForQuotes) result = await put(change, etag, true, signal);
+    if (result.applied) unquotedEtags = isForQuotes;
+    return result;
+  };
+
   const swapOne = async (change: RegisterChange, signal: AbortSignal | undefined): Promise<SwapResult> => {
     const { key, expect, value } = change;
-    if (value !== undefined && expect === 0) return put({ ...change, value }, { IfNoneMatch: '*' }, signal);
+    if (value !== undefined && expect === 0)
+      return put({ ...change, value }, undefined, unquotedEtags === true, signal);
     let etag = seen.get(key)?.version === expect ? seen.get(key)?.etag : undefined;
     if (value === undefined || etag === undefined) {
-      counters.reads += 1;
-      counters.registersRead += 1;
-      const found = await get(key, signal);
+      const found = await getForSwap(key, signal);
       const lost = lostSwap([change], [found?.register]);
       if (lost !== undefined) return lost;
       // Not what `seen` has by now: the condition is of what was compared.
@@ -119,7 +166,7 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
     }
     if (value === undefined) return { applied: true };
     if (etag === '') throw new ClorthoError('CLORTHO_UNSUPPORTED', `the service sends no ETags: at=${name}`);
-    return put({ ...change, value }, { IfMatch: unquotedEtags ? etag.replaceAll('"', '') : etag }, signal);
+    return replace({ ...change, value }, etag, signal);
   };
 
   /** None is ever deleted: a name that leads nowhere may stand for another, which whoever lists would miss. */
@@ -154,7 +201,7 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
       // Consoles make folders as empty objects.
       const keys = (page.Contents ?? [])
         .map(({ Key = '' }) => Key.slice(prefix.length))
-        .filter((key) => key !== '' && !key.endsWith('/'));
+        .filter((key) => key !== '' && key !== PROBE_KEY && !key.endsWith('/'));
       for (let index = 0; index < keys.length; index += GETS_AT_ONCE) {
         const chunk = keys.slice(index, index + GETS_AT_ONCE);
         counters.reads += chunk.length;
@@ -179,8 +226,10 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
 }
 
 function putFailure(store: string, error: unknown): Failure {
-  // The status is enough. NoSuchKey: If-Match on a register that is not there, which therefore has another version.
-  if (awsStatus(error) === 412 || awsErrorName(error) === 'NoSuchKey')
-    return { kind: 'lost', current: [undefined] };
-  return awsFailure(store, error);
+  return isLost(error) ? { kind: 'lost', current: [undefined] } : awsFailure(store, error);
+}
+
+/** The status is enough. NoSuchKey: If-Match on an object that is not there, which therefore has another version. */
+function isLost(error: unknown): boolean {
+  return awsStatus(error) === 412 || awsErrorName(error) === 'NoSuchKey';
 }

@@ -4,6 +4,7 @@ import { type S3Fault, type S3Server, startS3Server } from '@clortho/testkit';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { registerStoreConformance } from '../../src/conformance.ts';
 import type { RegisterStore } from '../../src/register-store.ts';
+import { PROBE_KEY } from '../../src/s3/condition-probe.ts';
 import type { S3RegisterOptions } from '../../src/s3/options.ts';
 import { s3RegisterStore } from '../../src/s3/s3.ts';
 
@@ -48,7 +49,7 @@ function fresh(more: Partial<S3RegisterOptions> = {}): RegisterStore {
 function strike(operation: string, fault: S3Fault, times = 1): void {
   let left = times;
   server.faults.onRequest = (request) => {
-    if (request.operation !== operation || left === 0) return undefined;
+    if (request.operation !== operation || request.key.endsWith(PROBE_KEY) || left === 0) return undefined;
     left -= 1;
     return fault;
   };
@@ -112,6 +113,17 @@ describe('an S3 swap', () => {
       expect((await store.read(['a']))[0]?.version).toBe(1);
       await store.close();
     }
+  });
+
+  it.each([
+    [301, 'PermanentRedirect', 'CLORTHO_INVALID'],
+    [307, 'TemporaryRedirect', 'CLORTHO_UNAVAILABLE'],
+    [400, 'KMS.DisabledException', 'CLORTHO_UNAVAILABLE'],
+  ])('was certainly not applied after %i %s', async (status, code, thrown) => {
+    const store = fresh();
+    strike('PutObject', { kind: 'error', status, code }, 99);
+    await expect(store.compareAndSwap(create)).rejects.toMatchObject({ code: thrown });
+    await store.close();
   });
 
   it('is unknown, and there, when its answer was lost', async () => {
