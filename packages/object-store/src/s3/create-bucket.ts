@@ -2,7 +2,7 @@
 import type { BucketLocationConstraint } from '@aws-sdk/client-s3';
 import { ClorthoError } from '@clortho/base';
 import { s3Connection } from './s3-connection.ts';
-import { codeOf } from './s3-failure.ts';
+import { codeOf, isRepeatable } from './s3-failure.ts';
 import type { S3ObjectStoreOptions } from './s3-options.ts';
 
 /**
@@ -19,12 +19,13 @@ export async function createBucket(options: S3ObjectStoreOptions): Promise<void>
   const location = region === 'us-east-1' ? {} : { CreateBucketConfiguration: { LocationConstraint } };
   try {
     await connection.request(undefined, async ({ client, sdk }) => {
-      // In the first region, to create one again resets its access lists. Whatever is wrong, creating says it better.
-      const isThere = await client.send(new sdk.HeadBucketCommand({ Bucket })).then(
-        () => true,
-        () => false,
-      );
-      if (isThere) return;
+      // In the first region, to create one again resets its access lists.
+      try {
+        await client.send(new sdk.HeadBucketCommand({ Bucket }));
+        return;
+      } catch (error) {
+        if (isRepeatable(error) !== false) throw error; // Else it is missing, or creating says what is wrong.
+      }
       try {
         await client.send(new sdk.CreateBucketCommand({ Bucket, ...location }));
       } catch (error) {

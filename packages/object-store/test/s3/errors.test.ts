@@ -2,7 +2,7 @@ import { startS3Server } from '@clortho/testkit';
 import { expect, test } from 'vitest';
 import { createBucket, s3ObjectStore } from '../../src/index.ts';
 import { bytesOf, failure, failures, keysOf } from '../fixture.ts';
-import { testBucket } from './bucket.ts';
+import { failFirst, testBucket } from './bucket.ts';
 
 test('a missing bucket is named, whatever the call', async () => {
   const { options } = await testBucket();
@@ -71,6 +71,10 @@ test('a bucket is created in its region, and again without an error', async () =
 
 test('a bucket that is there is not created again, which would reset its access lists', async () => {
   const { options, server } = await testBucket();
+  failFirst(server, 'HeadBucket', [
+    { kind: 'error', status: 503, code: 'SlowDown' },
+    { kind: 'dropBeforeEffect' },
+  ]);
   await createBucket(options);
   expect(server.counters.operations.CreateBucket).toBe(1);
 });
