@@ -171,8 +171,5 @@ let isWarned = false;
 function warnOnce({ message }: NoThreads): void {
   if (isWarned) return;
   isWarned = true;
-  process.emitWarning(`merges run on the thread of their caller: ${message}`, {
-    type: 'ClorthoWarning',
-    detail: 'A bundle has no file for the threads: leave @clortho/* outside of it, or ignore this.',
-  });
+  process.emitWarning(`merges run on the thread of their caller: ${message}`, 'ClorthoWarning');
 }

@@ -7,6 +7,7 @@
  * - A task that was taken is answered: by its thread, or by a rejection. Whoever waits behind a thread that died is not forgotten, as long as
  *   `onDeath` ends these threads where they are stuck.
  */
+import { existsSync } from 'node:fs';
 import { isError, systemClock } from '@clortho/base';
 import type { Piscina, TaskQueue } from 'piscina';
 import type { WorkerOutcome, WorkerTask } from './wire.ts';
@@ -196,6 +197,14 @@ export class MergeThreads implements Threads {
 }
 
 async function load(): Promise<{ readonly Pool: typeof Piscina; readonly filename: string }> {
+  // A bundle of CommonJS has no URL, and webpack copies that one file under another name.
+  const url =
+    typeof import.meta.url === 'string' ? new URL('./merge-worker-entry.cjs', import.meta.url) : undefined;
+  // Piscina would start whatever is called `worker.js` beside a bundle.
+  if (url?.pathname.endsWith('/merge-worker-entry.cjs') !== true || !existsSync(url))
+    throw new Error(
+      'merge-worker-entry.cjs is missing, as in a bundle: leave @clortho/* outside of it, or ignore this',
+    );
   const { Piscina: Pool } = await import('piscina');
-  return { Pool, filename: new URL('./merge-worker-entry.cjs', import.meta.url).href };
+  return { Pool, filename: url.href };
 }

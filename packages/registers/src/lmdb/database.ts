@@ -62,12 +62,13 @@ export async function openDatabase(path: string): Promise<Database> {
   if (blocks.some((count = 0) => count === 0)) await checkRoom(dirname(path));
   if (blocks[1] === undefined) await createLockFile(`${path}-lock`, READERS_MAX);
   if (blocks[2] !== undefined) await removeIfDamaged(gatePath);
-  const gate = openFileAt(gatePath);
+  const lmdb = await loadLmdb();
+  const gate = openFileAt(lmdb, gatePath);
   let data: Binary | undefined;
   let mark: CommitMark | undefined;
   try {
     return gate.transactionSync(() => {
-      data = openFileAt(path);
+      data = openFileAt(lmdb, path);
       mark = new CommitMark(path);
       return { data, gate, mark, sweptAtBytes: mark.set().usedBytes };
     });
@@ -112,10 +113,14 @@ export async function closeDatabase({ data, gate, mark }: Database): Promise<voi
   await gate.close();
 }
 
-function openFileAt(path: string): Binary {
-  // Its CommonJS build is one file and loads in half the time of the others: that is most of what opening a store takes. Not with this
-  // module: an exit has to wait for it, or the addon aborts the process.
-  const { open } = createRequire(import.meta.url)('lmdb') as typeof Lmdb;
+/** Not with this module: an exit has to wait for it, or the addon aborts the process. */
+async function loadLmdb(): Promise<typeof Lmdb> {
+  const require = createRequire(import.meta.url);
+  // Its CommonJS build is one file and loads in half the time, which is most of what opening a store takes. But it takes its own path for a URL.
+  return /[#%?]/.test(require.resolve('lmdb')) ? import('lmdb') : (require('lmdb') as typeof Lmdb);
+}
+
+function openFileAt({ open }: typeof Lmdb, path: string): Binary {
   return open<Uint8Array, Uint8Array>({
     path,
     noSubdir: true,

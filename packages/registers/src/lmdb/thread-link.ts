@@ -57,6 +57,7 @@ export type StartWorker = (start: ThreadStart) => Worker;
 
 /** Calls that wait beyond this are refused: each takes memory until the thread comes to it. */
 const CALLS_MAX = 16_384;
+const PRELOAD = /(?:^|\s)(?:-r|--require|--import)[=\s]/;
 
 /**
  * Starts a thread of this package. The arguments of the process are not its own: `--input-type` would refuse a file.
@@ -64,19 +65,42 @@ const CALLS_MAX = 16_384;
  * @throws {ClorthoError} `CLORTHO_UNSUPPORTED` in a bundle, which does not have the thread's file, nor LMDB.
  */
 export const startWorker: StartWorker = (start) =>
-  new Worker(workerUrl(), { name: 'clortho-lmdb', workerData: start, execArgv: [] });
+  new Worker(workerUrl(), {
+    name: 'clortho-lmdb',
+    workerData: start,
+    execArgv: [],
+    env: withoutPreloads(process.env),
+  });
+
+/** What the application loads first would run again in the thread, and listen on its ports. Yarn's is needed to find packages. */
+function withoutPreloads(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  if (!PRELOAD.test(env['NODE_OPTIONS'] ?? '') || 'pnp' in process.versions) return env;
+  // All or none: in a list that is not the very one of the process, Node refuses options that hold for all threads.
+  return { ...env, NODE_OPTIONS: '' };
+}
 
 /** Thread and store share no source file loader, so the thread is always the linked one. */
 function workerUrl(): URL {
   // A bundle of CommonJS has no URL.
   const isModule = typeof import.meta.url === 'string';
   const url = isModule ? new URL('../../dist/linked/lmdb-worker.js', import.meta.url) : undefined;
-  if (url !== undefined && existsSync(url)) return url;
+  // webpack copies that one file, under another name.
+  if (url?.pathname.endsWith('/linked/lmdb-worker.js') === true && existsSync(url)) return url;
   const advice = 'a bundle cannot hold LMDB, leave @clortho/* outside of it';
   const file = url?.href ?? 'none';
   throw new ClorthoError(
     'CLORTHO_UNSUPPORTED',
     `the file of the LMDB thread is missing, ${advice}: file=${file}`,
+  );
+}
+
+/** Others send on a thread's port, too: under `--watch`, Node tells of every import. */
+function isReply(message: unknown): message is ThreadReply {
+  return (
+    typeof message === 'object' &&
+    message !== null &&
+    'id' in message &&
+    ('result' in message || 'failure' in message)
   );
 }
 
@@ -123,7 +147,8 @@ export function threadLink(
     const reply: ThreadReply = { id: undefined, failure: { code: 'CLORTHO_UNAVAILABLE', message } };
     for (const id of calls.keys()) settle(id, reply);
   };
-  worker.on('message', (reply: ThreadReply) => {
+  worker.on('message', (reply: unknown) => {
+    if (!isReply(reply)) return;
     if (reply.id !== undefined) {
       settle(reply.id, reply);
       return;

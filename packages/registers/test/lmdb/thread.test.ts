@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { type Clock, systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { deadlines, REST_MS } from '../../src/lmdb/deadlines.ts';
 import { lmdbRegisterStore } from '../../src/lmdb/lmdb.ts';
 import { type LmdbThread, lmdbThread } from '../../src/lmdb/lmdb-thread.ts';
@@ -215,4 +215,29 @@ test('a read that is on its way at the end starts no thread', async () => {
   await thread.end();
   await refused;
   expect(started).toBe(0);
+});
+
+/** Starts a thread, and swaps once. */
+async function swapOnce(): Promise<boolean> {
+  const directory = await mkdtemp(join(tmpdir(), 'clortho-thread-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const store = await lmdbRegisterStore(directory, { create: true });
+  onTestFinished(() => store.close());
+  return (await store.compareAndSwap(changeOf('a'))).applied;
+}
+
+test('what others send on the port of the thread is no answer, as under `node --watch`', async () => {
+  process.once('worker', (worker) => {
+    for (const message of [{ 'watch:import': [] }, { id: 1 }, null]) worker.emit('message', message);
+  });
+  expect(await swapOnce()).toBe(true);
+});
+
+test('what the application preloads does not run in the thread', async () => {
+  vi.stubEnv(
+    'NODE_OPTIONS',
+    '-r ./gone.cjs --use-openssl-ca --require="./also gone.cjs" --import ./gone.mjs',
+  );
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(await swapOnce()).toBe(true);
 });
