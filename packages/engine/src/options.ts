@@ -91,6 +91,7 @@ export interface OpenOptions {
   readonly objects?: ObjectStore | undefined;
   readonly registers?: RegisterStore | undefined;
   readonly clock?: Clock | undefined;
+  /** Names files and commits. No two handles of a store may have the same seed: one would take a commit of the other for its own. */
   readonly random?: Random | undefined;
   /** For `s3:` URLs, in place of the usual AWS environment. */
   readonly aws?: AwsOptions | undefined;

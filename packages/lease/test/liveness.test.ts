@@ -586,3 +586,31 @@ it('a claim that comes too late is counted', async () => {
   ]).toEqual([1, 1]);
   await world.pass(Promise.all([a.close(), b.close()]));
 });
+
+it('a claim that a proxy has sent twice is held, and does not keep its resource from everybody', async () => {
+  const world = simulated();
+  const compareAndSwap: RegisterStore['compareAndSwap'] = async (changes) => {
+    if (changes[0]?.key === resourceKey('x')) await world.registers.compareAndSwap(changes);
+    return world.registers.compareAndSwap(changes);
+  };
+  const session = await world.start('a', { registers: { ...world.registers, compareAndSwap } });
+  expect(await world.pass(session.tryAcquire('x'))).toMatchObject({ token: 1 });
+  await world.pass(session.close());
+});
+
+it('such a claim is given back if nobody could see that it was made', async () => {
+  const world = simulated();
+  const wire = cuttable(world.registers);
+  const compareAndSwap: RegisterStore['compareAndSwap'] = async (changes) => {
+    const result = await wire.registers.compareAndSwap(changes);
+    if (changes[0]?.key !== resourceKey('x') || changes[0].expect > 0) return result;
+    wire.cut();
+    return { applied: false, current: [undefined] };
+  };
+  const a = await world.start('a', { registers: { ...wire.registers, compareAndSwap } });
+  const b = await world.start('b');
+  await expect(world.pass(a.tryAcquire('x'))).rejects.toEqual(code('CLORTHO_OUTCOME_UNKNOWN'));
+  wire.mend();
+  expect(await world.pass(b.acquire('x'))).toMatchObject({ token: 2 });
+  await world.pass(Promise.all([a.close(), b.close()]));
+});

@@ -1,5 +1,5 @@
 /**
- * Settling a swap whose reply was lost: the written heads tell what became of it.
+ * Settling a swap that was refused, or whose reply was lost: the written heads tell what became of it.
  *
  *     expected 7      8         9 …
  *                     └ the first version after the expected one carries the token of whoever made it:
@@ -20,37 +20,38 @@ import type { PreparedChange } from './prepare-change.ts';
 import { tokenAt } from './segment.ts';
 import { headKey, loadSegment, VanishedSegment } from './shard-state.ts';
 
-/** What became of a swap, as far as the registers tell. */
-export type Verdict = 'applied' | 'lost' | 'undecided';
+/** What became of a swap, as far as the registers tell. `forgotten`: every head that moved has left the expected version beyond the remembered tokens. */
+export type Verdict = 'applied' | 'lost' | 'undecided' | 'forgotten';
 
 /**
  * Reads the written heads and returns what became of the swap.
  *
  * `refused` says that the latest copy of the swap was refused, for certain and before this call. If no written
  * head has moved even so, a checked register was in the way; versions only grow, so no copy can ever apply: lost.
+ * `seen` are the registers that came with that refusal: if all heads are among them, none is read.
  *
- * @throws {ClorthoError} `CLORTHO_OUTCOME_UNKNOWN` if every head that moved has left the expected version beyond
- *   the remembered tokens; whatever reading registers and segments throws.
+ * @throws {ClorthoError} whatever reading registers and segments throws.
  */
 export async function settle(
   context: Pick<ManifestContext, 'objects' | 'registers'>,
   prepared: readonly PreparedChange[],
   refused: boolean,
+  seen: readonly (Register | undefined)[] = [],
 ): Promise<Verdict> {
-  const registers = await context.registers.read(prepared.map(({ shard }) => headKey(shard)));
-  let forgotten: PreparedChange | undefined;
+  const areSeen = prepared.every((_, index) => seen[index] !== undefined);
+  const registers = areSeen
+    ? seen
+    : await context.registers.read(prepared.map(({ shard }) => headKey(shard)));
+  let isForgotten = false;
   for (const [index, change] of prepared.entries()) {
     const register = registers[index];
     if (register === undefined || register.version <= change.expect) continue;
     const token = await tokenOf(context, headIn(register), change.expect + 1);
     if (token !== undefined) return token === change.token ? 'applied' : 'lost';
-    forgotten = change;
+    isForgotten = true;
   }
-  if (forgotten === undefined) return refused ? 'lost' : 'undecided';
-  throw new ClorthoError(
-    'CLORTHO_OUTCOME_UNKNOWN',
-    `the change is older than the remembered tokens: shard=${forgotten.shard} version=${forgotten.expect + 1}`,
-  );
+  if (isForgotten) return 'forgotten';
+  return refused ? 'lost' : 'undecided';
 }
 
 /** Versions of head and register are the same number; the judgement above stands on it. */

@@ -1,16 +1,19 @@
 /**
  * Swapping heads: the moment at which a change of one or several shards becomes visible, all at once.
  *
- *     send ──► applied, or refused at the first try     → done
- *      ▲  └──► no reply, or refused after one was lost  → settle ──► decided → done
+ *     send ──► applied                                  → done
+ *      ▲  └──► no reply, or refused                     → settle ──► decided → done
  *      └─────────────────── wait, the same bytes again ───────┘ undecided
+ *
+ * Over a network even the first try may be refused for its own effect: a proxy that loses a reply sends the request again, and tells nobody.
  *
  * Invariants:
  * - What is sent again is the identical change: whichever copy arrives first applies, all others are refused.
- * - `applied` and `lost` are certain. What is not is `CLORTHO_OUTCOME_UNKNOWN`, whatever ended the pursuit.
+ * - `applied` and `lost` are certain. What is not is `CLORTHO_OUTCOME_UNKNOWN`, whatever ended the pursuit. One thing is
+ *   assumed: a swap that is refused at the first try, and within `settleMsMax` found older than all tokens, was so before it was sent.
  */
 import { ClorthoError, isClorthoError, randomFraction } from '@clortho/base';
-import type { RegisterChange } from '@clortho/registers';
+import type { Register, RegisterChange } from '@clortho/registers';
 import type { ManifestContext } from './manifest-context.ts';
 import type { PreparedChange } from './prepare-change.ts';
 import { settle } from './settle.ts';
@@ -49,32 +52,49 @@ async function pursue(
     ...others,
   ];
   const deadline = context.clock.monotonic() + (context.settleMsMax ?? SETTLE_MS_MAX);
-  let lostReply: unknown;
+  let hasLostReply = false;
+  let failure: unknown;
   for (let delayMs = DELAY_MS; ; delayMs = Math.min(delayMs * 2, DELAY_MS_MAX)) {
     let refused = false;
+    let seen: readonly (Register | undefined)[] = [];
     try {
-      const { applied } = await context.registers.compareAndSwap(changes);
-      if (applied) return 'applied';
-      if (lostReply === undefined) return 'lost';
+      const result = await context.registers.compareAndSwap(changes);
+      if (result.applied) return 'applied';
+      if (!hasLostReply && context.registers.supports.deliversOnce === true) return 'lost';
       refused = true;
+      seen = result.current;
     } catch (error) {
       const isUnknown = isClorthoError(error, 'CLORTHO_OUTCOME_UNKNOWN');
-      if (lostReply === undefined && !isUnknown) throw error;
+      if (failure === undefined && !isUnknown) throw error;
       if (!isUnknown && !isClorthoError(error, 'CLORTHO_UNAVAILABLE')) throw unsettled(error);
-      lostReply = error;
+      // What is sent after a refusal cannot apply, with a reply or without.
+      hasLostReply ||= failure === undefined;
+      failure = error;
     }
     try {
-      const verdict = await settle(context, prepared, refused);
+      const verdict = await settle(context, prepared, refused, seen);
+      if (verdict === 'forgotten') {
+        if (hasLostReply || context.clock.monotonic() >= deadline) throw forgottenError(prepared);
+        return 'lost';
+      }
       if (verdict !== 'undecided') return verdict;
     } catch (error) {
       // A segment that vanished was replaced meanwhile: the head read again names another one.
       const mayPass = isClorthoError(error, 'CLORTHO_UNAVAILABLE') || error instanceof VanishedSegment;
       if (!mayPass) throw unsettled(error);
-      lostReply = error;
+      failure = error;
     }
-    if (context.clock.monotonic() >= deadline) throw unsettled(lostReply);
+    if (context.clock.monotonic() >= deadline) throw unsettled(failure);
     await context.clock.sleep(delayMs * randomFraction(context.random));
   }
+}
+
+function forgottenError(prepared: readonly PreparedChange[]): ClorthoError {
+  const facts = prepared.map(({ shard, expect }) => `shard=${shard} version=${expect + 1}`).join(' ');
+  return new ClorthoError(
+    'CLORTHO_OUTCOME_UNKNOWN',
+    `the change is older than the remembered tokens: ${facts}`,
+  );
 }
 
 /** Returns what to throw where the pursuit ends without a verdict: a bug as it came, all else as unknown. */

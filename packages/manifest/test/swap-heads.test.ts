@@ -27,9 +27,10 @@ interface Scene {
   readonly sent: (readonly RegisterChange[])[];
 }
 
-/** Two shards with a change of both prepared. */
+/** Two shards with a change of both prepared, in registers that are as if behind a proxy. */
 async function scene(): Promise<Scene> {
-  const context = memoryContext();
+  const local = memoryContext();
+  const context = { ...local, registers: { ...local.registers, supports: { atomicMany: true } } };
   const states = await createShards(context.registers, 2);
   const edit = editOf(1, []);
   const prepared = await Promise.all(
@@ -83,6 +84,26 @@ describe('swapping heads', () => {
     expect(await second.run([deliver])).toBe('lost');
     expect([...first.sent, ...second.sent]).toHaveLength(2);
     expect((await second.context.registers.read([headKey(0)]))[0]?.version).toBe(1);
+  });
+
+  it.each([0, 1, 40])('is applied although a proxy sent it again, %i changes later', async (count) => {
+    const here = await scene();
+    const replay: Swap = async (changes, send) => {
+      await send(changes);
+      await others(here, (here.prepared[0] as PreparedChange).next, count);
+      return send(changes);
+    };
+    expect(await here.run([replay])).toBe('applied');
+  });
+
+  it('takes a refusal for lost where nothing can repeat a swap', async () => {
+    const context = memoryContext();
+    const [state] = await createShards(context.registers, 1);
+    const prepared = [await prepareChange(context, state as ShardState, editOf(1, []), {})];
+    expect([await swapHeads(context, prepared), await swapHeads(context, prepared)]).toEqual([
+      'applied',
+      'lost',
+    ]);
   });
 
   it('sends the identical change again while no head moved', async () => {
@@ -193,6 +214,13 @@ describe('swapping heads', () => {
     };
     await expect(both.run([bothForget])).rejects.toThrow('the change is older than the remembered tokens');
     expect(both.sent).toHaveLength(1);
+    // Who was that far behind from the start has simply lost, unless there was time to fall so far behind.
+    const behind = await scene();
+    await forget(behind, 0);
+    expect(await behind.run([deliver])).toBe('lost');
+    await expect(swapHeads({ ...behind.context, settleMsMax: 0 }, behind.prepared)).rejects.toThrow(
+      'remembered tokens',
+    );
   });
 
   it('reads the head again when the segment with the token was folded into another meanwhile', async () => {

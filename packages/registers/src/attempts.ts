@@ -143,7 +143,8 @@ function finalError(
   });
 }
 
-function outcomeUnknown({ name }: AttemptContext, cause: unknown): ClorthoError {
+/** Returns the error of a write that may have been applied. */
+export function outcomeUnknown({ name }: AttemptContext, cause: unknown): ClorthoError {
   return new ClorthoError(
     'CLORTHO_OUTCOME_UNKNOWN',
     `write may have been applied: store=${name} reason=${reasonOf(cause)}`,

@@ -40,6 +40,8 @@ export interface CloudOptions {
 /** The default of {@link CloudOptions.requestTimeoutMs}. */
 export const REQUEST_TIMEOUT_MS = 5000;
 const SOCKETS_MAX = 64;
+/** A connection is closed when it was idle for so many time-outs: proxies forget such ones without a word. */
+const IDLE_TIMEOUTS = 6;
 
 /** What the client of an SDK takes. */
 export interface ClientOptions extends CredentialsOption {
@@ -52,7 +54,7 @@ export interface ClientOptions extends CredentialsOption {
 /** Returns what the client of an SDK takes for `options`. The SDK itself never retries: it would hide attempts. */
 export function clientOptions(options: CloudOptions): ClientOptions {
   const { region, endpoint, credentials, requestTimeoutMs = REQUEST_TIMEOUT_MS } = options;
-  const sockets = { keepAlive: true, maxSockets: SOCKETS_MAX };
+  const sockets = { keepAlive: true, maxSockets: SOCKETS_MAX, timeout: IDLE_TIMEOUTS * requestTimeoutMs };
   return {
     maxAttempts: 1,
     requestHandler: {

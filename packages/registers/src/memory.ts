@@ -42,7 +42,7 @@ function memoryBackend(name: string, registers: Registers): RegisterBackend {
     keys.map((key) => copy(registers.get(key)));
   return {
     name,
-    supports: { atomicMany: true },
+    supports: { atomicMany: true, deliversOnce: true },
     counters: zeroCounters(),
     read: (keys) => Promise.resolve(readNow(keys)),
     swap: (changes) => {

@@ -41,7 +41,8 @@ export interface RegisterChange {
 export type SwapResult =
   | { readonly applied: true }
   /**
-   * Not applied, for certain: some register had another version. `current` has, for each change in order, the
+   * Refused: some register had another version. Without `supports.deliversOnce`, a copy of this very swap may have made that: who must
+   * know puts a token into the value. `current` has, for each change in order, the
    * register as it was seen if the backend reports it at no cost, else `undefined` (which says nothing).
    */
   | { readonly applied: false; readonly current: readonly (Register | undefined)[] };
@@ -77,6 +78,8 @@ export interface RegisterStore {
     readonly atomicMany: boolean;
     /** A value of up to so many bytes costs about as much, in time and money, as a small one. Absent where every byte counts. */
     readonly cheapBytes?: number | undefined;
+    /** Nothing on the way can repeat a swap, so one that is refused was not applied. Absent over a network. */
+    readonly deliversOnce?: boolean | undefined;
   };
   /** Live counters; read-only for callers. */
   readonly counters: Readonly<RegisterCounters>;

@@ -361,7 +361,7 @@ function drawJourney(random: Random, delayMsMax: number): Journey {
   };
   // A call of a client reads many objects and few registers.
   const objects = { ...shared, errorBeforeEffect: rate / 5, throttle: rate / 50, crash: rate / 50 };
-  return { objects, registers: { ...shared, crash: rate / 4 }, delayMsMax, script: [] };
+  return { objects, registers: { ...shared, crash: rate / 4, replay: rate }, delayMsMax, script: [] };
 }
 
 /** Nothing fails, and most calls take their time: some meetings take several steps, all of which have to come off. */

@@ -35,7 +35,7 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'a refusal after a lost reply is taken as lost',
     file: 'record/register-line.js',
-    find: 'return outcome.applied || !isInDoubt ? outcome : compare(change, outcome.register);',
+    find: 'return outcome.applied ? outcome : compare(change, outcome.register);',
     replace: 'return outcome;',
     runsMax: 1000,
   },

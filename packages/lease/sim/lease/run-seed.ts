@@ -80,6 +80,7 @@ function drawRates(random: Random): Rates {
     throttle: rate / 5,
     hang: rate / 5,
     crash: rate / 20,
+    replay: rate,
   };
 }
 

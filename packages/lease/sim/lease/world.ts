@@ -27,6 +27,7 @@ export type Rates = Record<
   | 'errorAfterEffect'
   | 'applyLater'
   | 'duplicate'
+  | 'replay'
   | 'throttle'
   | 'hang'
   | 'crash',

@@ -66,7 +66,12 @@ export class RegisterLine {
     );
     if (result.applied) return result;
     const [seen] = result.current;
-    return { applied: false, register: seen ?? (await this.read(change.key, signal)) };
+    try {
+      return { applied: false, register: seen ?? (await this.read(change.key, signal)) };
+    } catch (error) {
+      // What was in its way may be a copy of it.
+      throw isPassing(error) || isClorthoError(error, 'CLORTHO_ABORTED') ? inDoubt(change, error) : error;
+    }
   }
 
   /**
@@ -81,8 +86,8 @@ export class RegisterLine {
       for (let attempt = 1; ; attempt += 1) {
         try {
           const outcome = await this.send(change, signal);
-          // A refusal after an attempt without an answer may be the work of that attempt.
-          return outcome.applied || !isInDoubt ? outcome : compare(change, outcome.register);
+          // A refusal may be the work of an attempt without an answer, of ours or of a proxy.
+          return outcome.applied ? outcome : compare(change, outcome.register);
         } catch (error) {
           isInDoubt ||= isClorthoError(error, 'CLORTHO_OUTCOME_UNKNOWN');
           if (!isPassing(error) || attempt === ATTEMPTS_MAX) throw error;

@@ -20,7 +20,7 @@ export type LeaseEvent =
   | { readonly type: 'unreadable'; readonly register: string; readonly error: unknown }
   /** A claim came too late: another session was faster. */
   | { readonly type: 'claim lost'; readonly resource: string }
-  /** This session ended another one that gave no sign of life. */
+  /** This session ended another one that gave no sign of life. Several that did so at once may all be told. */
   | { readonly type: 'fenced'; readonly session: SessionId }
   /** The session is over. `error` is what made it impossible to go on, if something did. */
   | { readonly type: 'ended'; readonly reason: LossReason; readonly error: unknown };

@@ -18,6 +18,7 @@ import {
   endTricklingAnswers,
   isError,
   type RetryVerdict,
+  refuseProxyPages,
   renewable,
   retry,
   sendOptions,
@@ -159,7 +160,8 @@ async function openClient(
   const sdk = await import('@aws-sdk/client-s3');
   const { endpoint, credentials, concurrency = 64, requestTimeoutMs = 30_000 } = options;
   const region = options.region ?? (endpoint === undefined ? undefined : 'us-east-1');
-  const agent = { keepAlive: true, maxSockets: concurrency };
+  // Proxies forget idle connections without a word, and each of those would cost a request one of its attempts.
+  const agent = { keepAlive: true, maxSockets: concurrency, timeout: requestTimeoutMs };
   const client = new sdk.S3Client({
     ...(region === undefined ? {} : { region }),
     ...(endpoint === undefined ? {} : { endpoint }),
@@ -180,6 +182,11 @@ async function openClient(
   digestInTurns(client, closing);
   allowSlowUploads(client.config.requestHandler, requestTimeoutMs);
   endTricklingAnswers(client.config.requestHandler, requestTimeoutMs);
+  // A blob may be a page, but a range of it is a 206.
+  refuseProxyPages(
+    client.config.requestHandler,
+    ({ method, headers }) => method !== 'PUT' && headers.range === undefined,
+  );
   const commandOf = (Key: string) => new sdk.GetObjectCommand({ Bucket: options.bucket, Key });
   return { client, sdk, ranges: new RangeGets(client, commandOf, clock) };
 }

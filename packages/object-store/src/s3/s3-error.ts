@@ -1,5 +1,5 @@
 /** Failures of S3 as Clortho errors. */
-import { ClorthoError, type ErrorCode, isClorthoError } from '@clortho/base';
+import { ClorthoError, type ErrorCode, isClorthoError, isProxyPage } from '@clortho/base';
 import {
   ChecksumMismatchError,
   codeOf,
@@ -38,6 +38,14 @@ export function s3Error(cause: unknown, place: S3Place): ClorthoError {
   }
   if (code === 'NoSuchBucket') return error('CLORTHO_NOT_FOUND', 'no such bucket', `bucket=${place.bucket}`);
   if (status === 412) return error('CLORTHO_CONFLICT', 'the condition does not hold', `store=${place.name}`);
+  const { $response } = cause as { $response?: { headers?: Record<string, string> } };
+  if (isProxyPage($response?.headers ?? {})) {
+    const problem =
+      status === 413
+        ? 'a proxy takes no body of this size'
+        : 'a web page came in place of the answer of the service';
+    return error('CLORTHO_UNAVAILABLE', problem, `endpoint=${place.endpoint} status=${status}`);
+  }
   if (isUnreachable(cause)) {
     return error(
       'CLORTHO_UNAVAILABLE',

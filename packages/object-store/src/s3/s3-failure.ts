@@ -86,6 +86,16 @@ const CREDENTIALS = new Set([
   'RequestExpired',
 ]);
 
+/**
+ * Returns a field of an answer, which tells of success as its status does not: S3 sends a 200 before it knows the outcome, and so may a proxy.
+ *
+ * @throws {DamagedAnswerError} if it is missing.
+ */
+export function required(value: string | undefined, field: string, key: string): string {
+  if (value !== undefined) return value;
+  throw new DamagedAnswerError(`the answer does not tell of success: key=${key} lacks=${field}`);
+}
+
 /** Returns S3's code, or the name of the error. */
 export function codeOf(error: unknown): string {
   const { Code, name } = error as { Code?: unknown; name?: unknown };

@@ -10,7 +10,7 @@ import { limiter, withEither } from '@clortho/base';
 import { presentError } from '../backend/object-backend.ts';
 import type { ObjectCounters } from '../object-store.ts';
 import type { S3Connection } from './s3-connection.ts';
-import { DamagedAnswerError } from './s3-failure.ts';
+import { required } from './s3-failure.ts';
 import type { S3Reads } from './s3-read.ts';
 import type { S3Write } from './s3-write.ts';
 
@@ -65,12 +65,6 @@ async function checksumsOf(
 ): Promise<Pick<CreateMultipartUploadRequest, 'ChecksumAlgorithm' | 'ChecksumType'>> {
   const areSent = (await client.config.requestChecksumCalculation()) === 'WHEN_SUPPORTED';
   return areSent ? { ChecksumAlgorithm: 'CRC32', ChecksumType: 'FULL_OBJECT' } : {};
-}
-
-/** S3 sends the status 200 before it knows the outcome, and the SDK sees an error in the body only if that ends with its very tag. */
-function required(value: string | undefined, field: string, key: string): string {
-  if (value !== undefined) return value;
-  throw new DamagedAnswerError(`the answer does not tell of success: key=${key} lacks=${field}`);
 }
 
 /** Uploads all parts and returns them in order; the first failure stops the rest. */

@@ -2,8 +2,8 @@
  * Writing to S3, so that a lost answer is not a lost write.
  *
  * An attempt whose answer was lost may have landed; the next one then meets our own object and fails its
- * condition. Every conditional write therefore carries a token in the object's metadata, and a 412 after such an
- * attempt is decided by reading it back.
+ * condition. Every conditional write therefore carries a token in the object's metadata, and a 412 is decided by
+ * reading it back. Also that of the first attempt: a proxy may have made another before it.
  *
  *     put if absent ──▶ (applied, answer lost)
  *     put if absent ──▶ 412 ──▶ head ──▶ our token: done    another: CLORTHO_CONFLICT    none: outcome unknown
@@ -16,7 +16,7 @@ import { ClorthoError, isClorthoError, isError, type Random } from '@clortho/bas
 import { presentError } from '../backend/object-backend.ts';
 import type { ObjectCounters } from '../object-store.ts';
 import type { S3Attempt, S3Connection } from './s3-connection.ts';
-import { mayHaveLanded } from './s3-failure.ts';
+import { mayHaveLanded, required } from './s3-failure.ts';
 import type { S3Reads } from './s3-read.ts';
 
 /** The metadata name of the token. */
@@ -47,7 +47,7 @@ export function s3Write(
   const { name } = connection.place;
   const token = [0, 1, 2, 3].map(() => random.uint32().toString(16).padStart(8, '0')).join('');
 
-  /** Decides after an attempt whose answer was lost, and a last error. */
+  /** Decides after an attempt whose answer may have been lost, and a last error. */
   const settle = async (error: unknown, signal: AbortSignal | undefined): Promise<void> => {
     if (isClorthoError(error, 'CLORTHO_ABORTED')) throw error;
     const refused = isClorthoError(error, 'CLORTHO_CONFLICT');
@@ -84,9 +84,8 @@ export function s3Write(
           }
         });
       } catch (error) {
-        if (uncertain) await settle(error, signal);
-        else if (isClorthoError(error, 'CLORTHO_CONFLICT')) throw presentError(name, key, error);
-        else throw error;
+        if (!uncertain && !isClorthoError(error, 'CLORTHO_CONFLICT') && !isUploadGone(error)) throw error;
+        await settle(error, signal);
       }
     },
   };
@@ -106,7 +105,8 @@ export async function putWhole(
   const send = async ({ client, sdk, options }: S3Attempt): Promise<void> => {
     counters.puts += 1;
     counters.bytesPut += bytes.length;
-    await client.send(new sdk.PutObjectCommand(input), options);
+    const answer = await client.send(new sdk.PutObjectCommand(input), options);
+    required(answer.ETag, 'ETag', key);
   };
   // An unconditional write can simply be repeated.
   await (write === undefined ? connection.request(signal, send) : write.commit(signal, send));

@@ -20,8 +20,8 @@ type RequestHandler = Pick<S3Client['config']['requestHandler'], 'handle'>;
 /** Bodies up to this size are sent as they are: they are through before anyone asks whether they move. */
 const PIECE_BYTES = 256 * 1024;
 
-/** Half of what each of four parts gets on a line of 2 Mbit/s. */
-const BYTES_PER_MS_MIN = 32;
+/** Half of what each of 64 uploads gets on a line of 2 Mbit/s. */
+const BYTES_PER_MS_MIN = 2;
 
 /** Lets `handler` send large bodies in pieces, and gives them time for their size on top of `requestTimeoutMs`. */
 export function allowSlowUploads(handler: RequestHandler, requestTimeoutMs: number): void {

@@ -135,6 +135,10 @@ test('a blob of parts that arrives damaged is fetched again', async () => {
 
 test('a condition that fails inside a successful completion is a conflict', async () => {
   const { server, store } = await testBucket();
-  failFirst(server, 'CompleteMultipartUpload', [{ kind: 'error', status: 200, code: 'PreconditionFailed' }]);
+  server.faults.onRequest = async ({ operation }) => {
+    if (operation !== 'CompleteMultipartUpload') return undefined;
+    await store.put('k', bytesOf('first'));
+    return { kind: 'error', status: 200, code: 'PreconditionFailed' };
+  };
   await failure(store.put('k', large, { ifAbsent: true }), 'CLORTHO_CONFLICT');
 });

@@ -25,8 +25,10 @@ export function checkAnswers(client: DynamoDBClient): void {
       for await (const part of answer.body as IncomingMessage) parts.push(part as Uint8Array);
       const body = Buffer.concat(parts);
       const sent = answer.headers['x-amz-crc32'];
+      // A proxy may send JSON of its own, in which the SDK misses nothing.
+      const isOfService = body.length > 0 && answer.headers['content-type']?.includes('x-amz-json') === true;
       const isSound =
-        sent === undefined ? body.length > 0 || answer.statusCode !== 200 : Number(sent) === checksum(body);
+        sent === undefined ? isOfService || answer.statusCode !== 200 : Number(sent) === checksum(body);
       if (!isSound)
         throw new Error(`the answer is damaged: status=${answer.statusCode} bytes=${body.length}`);
       answer.body = body;

@@ -62,7 +62,7 @@ export async function lmdbRegisterStore(
 function lmdbBackend(directory: string, { thread, release }: ThreadShare): RegisterBackend {
   return {
     name: `lmdb:${directory}`,
-    supports: { atomicMany: true, cheapBytes: 128 * 1024 },
+    supports: { atomicMany: true, cheapBytes: 128 * 1024, deliversOnce: true },
     counters: zeroCounters(),
     read: (keys, signal) => thread.read(keys, signal),
     async swap(changes, signal) {

@@ -1,6 +1,7 @@
 /** The S3 client. */
 import type { IncomingMessage } from 'node:http';
 import type * as Sdk from '@aws-sdk/client-s3';
+import { refuseProxyPages } from '@clortho/base';
 import { clientOptions, silenceSdkNotice } from '../cloud-options.ts';
 import { type LazyClient, lazyClient } from '../lazy-client.ts';
 import type { S3RegisterOptions } from './options.ts';
@@ -13,6 +14,7 @@ export function s3Client(options: S3RegisterOptions): LazyClient<typeof Sdk, Sdk
     const sdk = await import('@aws-sdk/client-s3');
     const client = new sdk.S3Client({ ...clientOptions(options), forcePathStyle });
     endDoomedConnections(client);
+    refuseProxyPages(client.config.requestHandler);
     return { sdk, client };
   });
 }

@@ -23,7 +23,9 @@ export type ProbePut = (condition: Condition) => Promise<boolean>;
 
 /** Returns the condition that an object has an ETag, given as the service has sent it. */
 export function ifMatch(etag: string, isUnquoted: boolean): Condition {
-  return { IfMatch: isUnquoted ? etag.replaceAll('"', '') : etag };
+  // A proxy that compresses calls it weak, and a weak one matches nothing.
+  const strong = etag.replace(/^W\//, '');
+  return { IfMatch: isUnquoted ? strong.replaceAll('"', '') : strong };
 }
 
 const NO_ETAG = `"${'0'.repeat(32)}"`;

@@ -15,7 +15,7 @@
  */
 
 import { abortable, ClorthoError, EMPTY_BYTES, sendOptions } from '@clortho/base';
-import { attemptRead, attemptWrite, type Failure } from '../attempts.ts';
+import { attemptRead, attemptWrite, type Failure, outcomeUnknown } from '../attempts.ts';
 import { awsErrorName, awsFailure, awsStatus } from '../aws-failure.ts';
 import { type RegisterBackend, registerStore, zeroCounters } from '../backend.ts';
 import { attemptContext } from '../cloud-options.ts';
@@ -31,6 +31,8 @@ type Write = RegisterChange & { readonly value: Uint8Array };
 
 /** How many listed objects are read at a time. */
 const GETS_AT_ONCE = 16;
+/** A register that a proxy has kept would go back to an older version. */
+const CACHE_CONTROL = 'no-store';
 
 /**
  * Opens the registers in a bucket. Nothing is sent until the first call, so a missing bucket or refused
@@ -100,7 +102,7 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
         s3.use(async ({ sdk, client }) => {
           const input = { Bucket, Key: prefix + PROBE_KEY, Body: EMPTY_BYTES, ...condition };
           try {
-            await client.send(new sdk.PutObjectCommand(input));
+            storedAs(await client.send(new sdk.PutObjectCommand(input)));
             return false;
           } catch (error) {
             if (isLost(error)) return true;
@@ -130,9 +132,14 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
       (error) => putFailure(name, error),
       () =>
         s3.use(async ({ sdk, client }) => {
-          const command = new sdk.PutObjectCommand({ Bucket, Key, Body, ...condition });
-          const { ETag } = await client.send(command, sendOptions(signal));
-          if (ETag !== undefined) seen.set(key, { version, etag: ETag });
+          const command = new sdk.PutObjectCommand({
+            Bucket,
+            Key,
+            Body,
+            CacheControl: CACHE_CONTROL,
+            ...condition,
+          });
+          seen.set(key, { version, etag: storedAs(await client.send(command, sendOptions(signal))) });
         }),
     );
     return current === undefined ? { applied: true } : { applied: false, current };
@@ -146,7 +153,12 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
   ): Promise<SwapResult> => {
     if (unquotedEtags !== undefined) return put(change, etag, unquotedEtags, signal);
     let result = await put(change, etag, false, signal);
-    const isForQuotes = !result.applied && (await getForSwap(change.key, signal))?.etag === etag;
+    // It may also be for a copy that a proxy has sent before.
+    const undecided = (error: unknown): never => {
+      throw outcomeUnknown(context, error);
+    };
+    const isForQuotes =
+      !result.applied && (await getForSwap(change.key, signal).catch(undecided))?.etag === etag;
     if (isForQuotes) result = await put(change, etag, true, signal);
     if (result.applied) unquotedEtags = isForQuotes;
     return result;
@@ -223,6 +235,12 @@ function s3Backend(options: S3RegisterOptions): RegisterBackend {
       return s3.close();
     },
   };
+}
+
+/** Returns the ETag in the answer to a PUT. Throws if there is none: the SDK takes any 200 for success. */
+function storedAs({ ETag }: { readonly ETag?: string | undefined }): string {
+  if (ETag === undefined) throw new Error('the answer has no ETag, and may be that of a proxy');
+  return ETag;
 }
 
 function putFailure(store: string, error: unknown): Failure {

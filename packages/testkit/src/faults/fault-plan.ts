@@ -75,7 +75,7 @@ export function checkPlan({ process, rates = {}, script = [] }: FaultPlan): void
   throw new ClorthoError('CLORTHO_INVALID', `at most one fault meets a call: rates add up to ${sum}`);
 }
 
-/** Tells whether the plan can ask for stale reads. */
-export function plansStaleReads({ rates, script }: FaultPlan): boolean {
-  return (rates?.staleRead ?? 0) > 0 || (script?.some(({ fault }) => fault.kind === 'staleRead') ?? false);
+/** Tells whether the plan can ask for a kind of fault. */
+export function plansFault({ rates, script }: FaultPlan, kind: Fault['kind']): boolean {
+  return (rates?.[kind] ?? 0) > 0 || (script?.some(({ fault }) => fault.kind === kind) ?? false);
 }

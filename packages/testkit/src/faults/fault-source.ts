@@ -68,6 +68,8 @@ function drawnFault(kind: DrawnKind, plan: FaultPlan): Fault {
     case 'applyLater':
     case 'duplicate':
       return { kind, laterMs: drawnLater(plan) };
+    case 'replay':
+      return { kind, laterMs: drawnDelay(plan) };
     case 'staleRead':
       return { kind, staleMs: (plan.staleMsMax ?? 1000) * randomFraction(random) };
     case 'throttle':

@@ -8,7 +8,7 @@
  *
  * Invariants:
  * - A fault says whether and when the call takes effect; what the caller is told never contradicts the effect.
- *   The one exception is `staleRead`, which a backend must allow.
+ *   The exceptions are `staleRead`, which a backend must allow, and `replay`, whose refusal may be for its own effect.
  */
 
 /** The calls of both substrates. */
@@ -36,6 +36,8 @@ export type Fault = FaultTiming &
     | { readonly kind: 'applyLater'; readonly laterMs: number }
     /** Does the work, and `laterMs` after that does the same again, unnoticed. A read is read once. */
     | { readonly kind: 'duplicate'; readonly laterMs: number }
+    /** Does the work twice, `laterMs` apart, and gives the second reply: a proxy that has lost the first. A read is read once. */
+    | { readonly kind: 'replay'; readonly laterMs: number }
     /** A read answers as of `staleMs` ago. A write is not affected. */
     | { readonly kind: 'staleRead'; readonly staleMs: number }
     /** Fails with `CLORTHO_UNAVAILABLE`, as do all calls through this wrapper for `forMs`. */

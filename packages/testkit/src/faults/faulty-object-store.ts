@@ -8,7 +8,7 @@
  */
 import { ClorthoError, compareBytes, encodeUtf8 } from '@clortho/base';
 import { carryListing, collect } from './carry-listing.ts';
-import { type FaultPlan, plansStaleReads } from './fault-plan.ts';
+import { type FaultPlan, plansFault } from './fault-plan.ts';
 import type { ObjectsUnderTest, ObjectUnderTest } from './objects-under-test.ts';
 import { type PastStates, pastOf, recordPast } from './past-states.ts';
 import { wire } from './wire.ts';
@@ -26,7 +26,7 @@ export function faultyObjectStore<Counters>(
 ): ObjectsUnderTest<Counters> {
   const { name, counters } = inner;
   const line = wire(plan, name);
-  if (plansStaleReads(plan)) recordPast<Uint8Array>(inner);
+  if (plansFault(plan, 'staleRead')) recordPast<Uint8Array>(inner);
 
   /** Performs a write, and records it if someone reads the past. */
   const write = async (

@@ -9,7 +9,7 @@
  */
 import { ClorthoError } from '@clortho/base';
 import { carryListing, collect } from './carry-listing.ts';
-import { type FaultPlan, plansStaleReads } from './fault-plan.ts';
+import { type FaultPlan, plansFault } from './fault-plan.ts';
 import { type PastStates, pastOf, recordPast } from './past-states.ts';
 import type {
   RegisterChangeUnderTest,
@@ -31,7 +31,7 @@ export function faultyRegisterStore<Counters>(
 ): RegistersUnderTest<Counters> {
   const { name, supports, counters } = inner;
   const line = wire(plan, name);
-  const isStale = plansStaleReads(plan);
+  const isStale = plansFault(plan, 'staleRead');
   if (isStale && plan.breakRegisters !== true) {
     throw new ClorthoError('CLORTHO_INVALID', `registers have no stale reads: store=${name}`);
   }
@@ -39,7 +39,7 @@ export function faultyRegisterStore<Counters>(
 
   return {
     name,
-    supports,
+    supports: plansFault(plan, 'replay') ? { ...supports, deliversOnce: false } : supports,
     counters,
     read(keys, options) {
       const wanted = [...keys];

@@ -33,7 +33,7 @@ export interface CallUnderTest {
 /** Small linearizable registers; see {@link faultyRegisterStore}. */
 export interface RegistersUnderTest<Counters = unknown> {
   readonly name: string;
-  readonly supports: { readonly atomicMany: boolean };
+  readonly supports: { readonly atomicMany: boolean; readonly deliversOnce?: boolean | undefined };
   readonly counters: Counters;
   read(keys: readonly string[], options?: CallUnderTest): Promise<readonly (RegisterUnderTest | undefined)[]>;
   compareAndSwap(

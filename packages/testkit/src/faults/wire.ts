@@ -6,7 +6,7 @@
  *
  * Invariants:
  * - A call that no fault meets costs microtasks, no timer.
- * - An effect takes place at most once, or twice with `duplicate`; a call made after a crash or a close has none.
+ * - An effect takes place at most once, or twice with `duplicate` and `replay`; a call made after a crash or a close has none.
  * - A process that crashed may leave effects behind: those of calls on the wire, each by the toss of a coin.
  */
 import { ClorthoError, isClorthoError, randomBelow, throwIfAborted } from '@clortho/base';
@@ -98,6 +98,10 @@ export function wire(plan: FaultPlan, name: string): Wire {
         await wait(afterMs);
         return result;
       }
+      case 'replay':
+        if (call.writes) await perform(call, call.effect, note).catch(ignoreRefusal);
+        await wait(fault.laterMs);
+        break;
       case 'staleRead': {
         const { staleEffect } = call;
         if (staleEffect === undefined) break;

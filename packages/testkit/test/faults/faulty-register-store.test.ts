@@ -106,6 +106,12 @@ describe('a faulty register store', () => {
     expect(trace.lines.at(-1)).toBe('10 - swap#1 a@0 = refused');
   });
 
+  it('replays a swap, which is refused for its own effect', async () => {
+    const { swap, versionOf } = world(onSwap({ kind: 'replay', laterMs: 0 }));
+    await expect(swap(0)).resolves.toMatchObject({ applied: false });
+    expect(await versionOf('a')).toBe(1);
+  });
+
   it('keeps what was written from a caller that reuses its bytes', async () => {
     const { clock, inner, registers } = world(onSwap({ kind: 'delay', beforeMs: 1 }));
     const value = Uint8Array.of(5);

@@ -65,14 +65,14 @@ export const REGISTER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: SETTLE,
-        find: '    let forgotten;',
+        find: '    let isForgotten = false;',
         replace: `    const isChecked = ({ next }) => next.head.upper < next.head.floor && next.head.tail.at(-1)?.timestamp === 0;
     if (!prepared.every(isChecked)) {
         for (const [index, change] of prepared.entries()) {
             if (isChecked(change) && (registers[index]?.version ?? 0) > change.expect) return 'lost';
         }
     }
-    let forgotten;`,
+    let isForgotten = false;`,
       },
     ],
     runsMax: 500,
@@ -82,8 +82,19 @@ export const REGISTER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'manifest/dist/swap-heads.js',
-        find: 'if (lostReply === undefined)\n                return',
-        replace: 'if (true)\n                return',
+        find: 'refused = true;',
+        replace: "if (hasLostReply) return 'lost'; refused = true;",
+      },
+    ],
+    runsMax: 500,
+  },
+  {
+    name: 'a refusal at the first try is taken as lost',
+    edits: [
+      {
+        file: 'manifest/dist/swap-heads.js',
+        find: 'refused = true;',
+        replace: "if (!hasLostReply) return 'lost'; refused = true;",
       },
     ],
     runsMax: 500,
