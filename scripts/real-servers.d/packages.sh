@@ -1,9 +1,10 @@
-# Debian packages of the real servers. Sourced by scripts/real-servers.
+# Debian packages of the real servers and file systems. Sourced by scripts/real-servers.
 
 declare -A PACKAGE_OF=(
   [ceph-mon]=ceph-mon [ceph-osd]=ceph-osd [radosgw]=radosgw [radosgw-admin]=radosgw
   [ceph]=ceph-common [ceph-authtool]=ceph-common [monmaptool]=ceph-common
   [java]=default-jre-headless [cc]='gcc libc6-dev' [curl]='curl ca-certificates'
+  [mkfs.ext4]=e2fsprogs [xfs_io]=xfsprogs [mkfs.btrfs]=btrfs-progs
 )
 
 # install_packages -> installs the packages of the commands that are missing
