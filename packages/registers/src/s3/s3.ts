@@ -11,7 +11,7 @@
  * Invariants:
  * - No object is replaced without a condition, and none is deleted.
  * - No register is written before the service was seen to heed conditions: see `condition-probe.ts`.
- * - 412 is a lost race, 409 and 503 SlowDown are tried again, anything that may have landed is unknown.
+ * - 412 is a refusal, 409 and 503 SlowDown are tried again, anything that may have landed is unknown.
  */
 
 import { abortable, ClorthoError, EMPTY_BYTES, sendOptions } from '@clortho/base';

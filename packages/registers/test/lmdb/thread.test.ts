@@ -227,10 +227,13 @@ async function swapOnce(): Promise<boolean> {
 }
 
 test('what others send on the port of the thread is no answer, as under `node --watch`', async () => {
-  process.once('worker', (worker) => {
+  const disturb = vi.fn((worker: Worker) => {
     for (const message of [{ 'watch:import': [] }, { id: 1 }, null]) worker.emit('message', message);
   });
+  process.on('worker', disturb);
+  onTestFinished(() => void process.off('worker', disturb));
   expect(await swapOnce()).toBe(true);
+  expect(disturb).toHaveBeenCalledOnce();
 });
 
 test('what the application preloads does not run in the thread', async () => {
