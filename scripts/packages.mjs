@@ -173,7 +173,14 @@ async function runBundle(project, format) {
     format,
     logLevel: 'error',
   });
+  // Applications have such a file, and so has the pool of threads.
+  writeFileSync(
+    join(folder, 'worker.js'),
+    "import('node:fs').then((fs) => fs.writeFileSync('started', ''));",
+  );
   await run(folder, file);
+  if (existsSync(join(folder, 'started')))
+    throw new Error("a bundle has started the application's worker.js");
 }
 
 /** Runs a file and returns what it prints. */

@@ -101,6 +101,14 @@ export function droppableBefore(head: Head, family: number): number {
   return Math.min(horizonOf(head, family), head.upper);
 }
 
+/** Tells whether changes may have led from `earlier` to `head`, as far as their times show. `false` is certain, whatever the clocks were. */
+export function mayFollow(head: Head, earlier: Head): boolean {
+  if (head.upper < earlier.upper || head.floor < earlier.floor || head.gcFloor < earlier.gcFloor)
+    return false;
+  const since = head.tail.slice(Math.max(0, head.tail.length - (head.version - earlier.version)));
+  return since.every(({ timestamp }) => timestamp === 0 || timestamp > settledTimestamp(earlier));
+}
+
 /** Returns the token of the change that made `version`, if the tail holds it. */
 export function tailToken(head: Head, version: number): string | undefined {
   return head.tail[head.tail.length - 1 - (head.version - version)]?.token;

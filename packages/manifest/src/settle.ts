@@ -8,20 +8,21 @@
  * Invariants:
  * - A written head that moved past its expected version decides for the whole swap, for a swap applies to all
  *   heads or none. While none moved, the swap may still be on its way and nothing is decided.
+ * - A head whose times cannot have followed ours decides without a token: who was merely behind seldom needs a checkpoint to learn it.
  * - A register that is only checked never decides by having moved: it may have moved after the swap was applied.
  * - A refusal is no verdict on its own: the swap may have been refused because an earlier copy of it was applied.
  */
 import { ClorthoError } from '@clortho/base';
 import type { Register } from '@clortho/registers';
 import { decodeHead } from './codec.ts';
-import { type Head, tailToken } from './head.ts';
+import { type Head, mayFollow, tailToken } from './head.ts';
 import type { ManifestContext } from './manifest-context.ts';
 import type { PreparedChange } from './prepare-change.ts';
 import { tokenAt } from './segment.ts';
 import { headKey, loadSegment, VanishedSegment } from './shard-state.ts';
 
-/** What became of a swap, as far as the registers tell. `forgotten`: every head that moved has left the expected version beyond the remembered tokens. */
-export type Verdict = 'applied' | 'lost' | 'undecided' | 'forgotten';
+/** What became of a swap, as far as the registers tell. */
+export type Verdict = 'applied' | 'lost' | 'undecided';
 
 /**
  * Reads the written heads and returns what became of the swap.
@@ -30,7 +31,7 @@ export type Verdict = 'applied' | 'lost' | 'undecided' | 'forgotten';
  * head has moved even so, a checked register was in the way; versions only grow, so no copy can ever apply: lost.
  * `seen` are the registers that came with that refusal: if all heads are among them, none is read.
  *
- * @throws {ClorthoError} whatever reading registers and segments throws.
+ * @throws {ClorthoError} `CLORTHO_OUTCOME_UNKNOWN` if no head that moved can tell any more; whatever reading registers and segments throws.
  */
 export async function settle(
   context: Pick<ManifestContext, 'objects' | 'registers'>,
@@ -46,12 +47,22 @@ export async function settle(
   for (const [index, change] of prepared.entries()) {
     const register = registers[index];
     if (register === undefined || register.version <= change.expect) continue;
-    const token = await tokenOf(context, headIn(register), change.expect + 1);
+    const head = headIn(register);
+    if (!mayFollow(head, change.next.head)) return 'lost';
+    const token = await tokenOf(context, head, change.expect + 1);
     if (token !== undefined) return token === change.token ? 'applied' : 'lost';
     isForgotten = true;
   }
-  if (isForgotten) return 'forgotten';
+  if (isForgotten) throw forgottenError(prepared);
   return refused ? 'lost' : 'undecided';
+}
+
+function forgottenError(prepared: readonly PreparedChange[]): ClorthoError {
+  const facts = prepared.map(({ shard, expect }) => `shard=${shard} version=${expect + 1}`).join(' ');
+  return new ClorthoError(
+    'CLORTHO_OUTCOME_UNKNOWN',
+    `the change is older than the remembered tokens: ${facts}`,
+  );
 }
 
 /** Versions of head and register are the same number; the judgement above stands on it. */

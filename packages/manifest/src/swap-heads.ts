@@ -9,8 +9,7 @@
  *
  * Invariants:
  * - What is sent again is the identical change: whichever copy arrives first applies, all others are refused.
- * - `applied` and `lost` are certain. What is not is `CLORTHO_OUTCOME_UNKNOWN`, whatever ended the pursuit. One thing is
- *   assumed: a swap that is refused at the first try, and within `settleMsMax` found older than all tokens, was so before it was sent.
+ * - `applied` and `lost` are certain. What is not is `CLORTHO_OUTCOME_UNKNOWN`, whatever ended the pursuit.
  */
 import { ClorthoError, isClorthoError, randomFraction } from '@clortho/base';
 import type { Register, RegisterChange } from '@clortho/registers';
@@ -29,7 +28,8 @@ const DELAY_MS_MAX = 1000;
  *
  * Returns `applied`, after which each `next` is the state of its shard, or `lost` if another change came first.
  *
- * @throws {ClorthoError} `CLORTHO_OUTCOME_UNKNOWN` if the outcome cannot be settled within `settleMsMax`;
+ * @throws {ClorthoError} `CLORTHO_OUTCOME_UNKNOWN` if the outcome cannot be settled within `settleMsMax`, or the heads have moved beyond
+ *   the remembered tokens (so read a state again that was kept for long);
  *   `CLORTHO_UNAVAILABLE` if nothing was applied.
  */
 export async function swapHeads(
@@ -52,7 +52,6 @@ async function pursue(
     ...others,
   ];
   const deadline = context.clock.monotonic() + (context.settleMsMax ?? SETTLE_MS_MAX);
-  let hasLostReply = false;
   let failure: unknown;
   for (let delayMs = DELAY_MS; ; delayMs = Math.min(delayMs * 2, DELAY_MS_MAX)) {
     let refused = false;
@@ -60,23 +59,17 @@ async function pursue(
     try {
       const result = await context.registers.compareAndSwap(changes);
       if (result.applied) return 'applied';
-      if (!hasLostReply && context.registers.supports.deliversOnce === true) return 'lost';
+      if (failure === undefined && context.registers.supports.deliversOnce === true) return 'lost';
       refused = true;
       seen = result.current;
     } catch (error) {
       const isUnknown = isClorthoError(error, 'CLORTHO_OUTCOME_UNKNOWN');
       if (failure === undefined && !isUnknown) throw error;
       if (!isUnknown && !isClorthoError(error, 'CLORTHO_UNAVAILABLE')) throw unsettled(error);
-      // What is sent after a refusal cannot apply, with a reply or without.
-      hasLostReply ||= failure === undefined;
       failure = error;
     }
     try {
       const verdict = await settle(context, prepared, refused, seen);
-      if (verdict === 'forgotten') {
-        if (hasLostReply || context.clock.monotonic() >= deadline) throw forgottenError(prepared);
-        return 'lost';
-      }
       if (verdict !== 'undecided') return verdict;
     } catch (error) {
       // A segment that vanished was replaced meanwhile: the head read again names another one.
@@ -87,14 +80,6 @@ async function pursue(
     if (context.clock.monotonic() >= deadline) throw unsettled(failure);
     await context.clock.sleep(delayMs * randomFraction(context.random));
   }
-}
-
-function forgottenError(prepared: readonly PreparedChange[]): ClorthoError {
-  const facts = prepared.map(({ shard, expect }) => `shard=${shard} version=${expect + 1}`).join(' ');
-  return new ClorthoError(
-    'CLORTHO_OUTCOME_UNKNOWN',
-    `the change is older than the remembered tokens: ${facts}`,
-  );
 }
 
 /** Returns what to throw where the pursuit ends without a verdict: a bug as it came, all else as unknown. */

@@ -6,6 +6,7 @@ import {
   type HeadPatch,
   horizonOf,
   initialHead,
+  mayFollow,
   settledTimestamp,
   tailToken,
 } from '../src/head.ts';
@@ -32,6 +33,7 @@ describe('head', () => {
     fc.assert(
       fc.property(changes, (kinds) => {
         let head = created;
+        const earlier = [head];
         for (const [index, kind] of kinds.entries()) {
           const settled = settledTimestamp(head);
           const edit = { ...editOf(index, []), timestamp: kind === 'commit' ? settled + 2 : 0 };
@@ -41,6 +43,11 @@ describe('head', () => {
           expect(next.version).toBe(head.version + 1);
           expect(settledTimestamp(next)).toBeGreaterThanOrEqual(settled);
           expect(next.upper).toBe(kind === 'commit' ? settled + 2 : head.upper);
+          earlier.push(next);
+          for (let folded = 0; folded <= next.tail.length; folded += 1)
+            expect(earlier.every((each) => mayFollow({ ...next, tail: next.tail.slice(folded) }, each))).toBe(
+              true,
+            );
           head = next;
         }
         for (const index of kinds.keys()) expect(tailToken(head, index + 2)).toBe(`token-${index}`);
@@ -63,6 +70,16 @@ describe('head', () => {
     const committed = advanceHead(created, commitAt(10), { epoch: 2, gcFloor: fileId(2) });
     const head = advanceHead(committed, commitAt(0), { floor: 20, horizons: { 0: 5 } });
     expect(() => advanceHead(head, commitAt(timestamp), patch)).toThrow(InvariantError);
+  });
+
+  it.each<[string, number, HeadPatch]>([
+    ['a later commit', 31, {}],
+    ['a commit at the time of one in its tail', 20, {}],
+    ['a higher floor', 0, { floor: 1 }],
+    ['a higher floor of garbage', 0, { gcFloor: fileId(1) }],
+  ])('cannot follow a head with %s', (_, timestamp, patch) => {
+    const head = [10, 20, 30].reduce((last, at) => advanceHead(last, commitAt(at), {}), created);
+    expect(mayFollow(head, advanceHead(created, commitAt(timestamp), patch))).toBe(false);
   });
 
   it('refuses any change once sealed', () => {

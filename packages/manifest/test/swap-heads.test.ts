@@ -191,7 +191,7 @@ describe('swapping heads', () => {
       const { version } = register as { version: number };
       const to = version + 1;
       const id = fileId(100 + shard);
-      const { head } = (await scene()).states[shard] as ShardState;
+      const { head } = ((await scene()).prepared[shard] as PreparedChange).next;
       const segments = [{ id, from: 0, to, size: 1 }];
       const value = encodeHead({ ...head, version: to, segments, tail: [] });
       const span = { from: 0, to, added: [], removed: [], tokens: [] };
@@ -214,13 +214,12 @@ describe('swapping heads', () => {
     };
     await expect(both.run([bothForget])).rejects.toThrow('the change is older than the remembered tokens');
     expect(both.sent).toHaveLength(1);
-    // Who was that far behind from the start has simply lost, unless there was time to fall so far behind.
-    const behind = await scene();
-    await forget(behind, 0);
-    expect(await behind.run([deliver])).toBe('lost');
-    await expect(swapHeads({ ...behind.context, settleMsMax: 0 }, behind.prepared)).rejects.toThrow(
-      'remembered tokens',
-    );
+    const replayed = await scene();
+    const replay: Swap = (changes, send) =>
+      send(changes)
+        .then(() => Promise.all([forget(replayed, 0), forget(replayed, 1)]))
+        .then(() => send(changes));
+    await expect(replayed.run([replay])).rejects.toThrow('remembered tokens');
   });
 
   it('reads the head again when the segment with the token was folded into another meanwhile', async () => {

@@ -12,7 +12,6 @@ import {
   fileWith,
   type ManifestContext,
   type PreparedChange,
-  prepareChanges,
   type ShardState,
   settledTimestamp,
   stampEdit,
@@ -167,7 +166,7 @@ export class Swapper {
         const edit = { token, timestamp: 0, added: [], removed: [] };
         return { state: stateAt(view, shard), edit, patch: { floor: timestamp } };
       });
-    return prepareChanges(this.#context.manifest, [...writes, ...raises]);
+    return this.#context.keeper.prepare([...writes, ...raises]);
   }
 
   #timestampFor(

@@ -16,6 +16,7 @@ import {
   headKey,
   loadState,
   type ManifestContext,
+  type PreparedChange,
   prepareChanges,
   SHARD_MAP_KEY,
   type ShardChange,
@@ -28,6 +29,7 @@ import {
 import type { Register } from '@clortho/registers';
 import type { CommitToken } from '../api.ts';
 import { SharedRounds } from '../shared-rounds.ts';
+import { OldHeads } from './old-heads.ts';
 import { outrun, RESTARTS_MAX } from './restarts.ts';
 import { joinStates, type StoreView, stateOfShard } from './store-view.ts';
 
@@ -55,6 +57,7 @@ export class ViewKeeper {
   readonly #listeners = new Set<ViewListener>();
   /** By shard. */
   readonly #turns = new Map<number, Limiter>();
+  readonly #oldHeads: OldHeads;
   #view: StoreView;
   #readAtMs: number;
   #lostAtMs = Number.NEGATIVE_INFINITY;
@@ -75,6 +78,7 @@ export class ViewKeeper {
   private constructor(context: ManifestContext, store: string, view: StoreView) {
     this.#context = context;
     this.#store = store;
+    this.#oldHeads = new OldHeads(context);
     this.#view = view;
     this.#readAtMs = context.clock.monotonic();
   }
@@ -125,7 +129,7 @@ export class ViewKeeper {
     return this.inTurn(shards, async () => {
       const changes = changesOf(this.#view);
       if (changes.length === 0) return true;
-      const prepared = await prepareChanges(this.#context, changes);
+      const prepared = await this.prepare(changes);
       if (prepared === undefined || (await swapHeads(this.#context, prepared)) === 'lost') {
         this.#lostAtMs = this.#context.clock.monotonic();
         return false;
@@ -133,6 +137,12 @@ export class ViewKeeper {
       this.publish(prepared.map(({ next }) => next));
       return true;
     });
+  }
+
+  /** Prepares changes for one swap, in their turn. Returns `undefined` if that would be lost for certain: refresh, and decide anew. */
+  async prepare(changes: readonly ShardChange[]): Promise<readonly PreparedChange[] | undefined> {
+    if (await this.#oldHeads.haveMoved(changes.map(({ state }) => state.head))) return undefined;
+    return prepareChanges(this.#context, changes);
   }
 
   /** Takes in the states that a commit of this process led to. */
@@ -166,11 +176,13 @@ export class ViewKeeper {
   async #read(): Promise<StoreView> {
     if (this.#wentBack !== undefined) throw this.#wentBack;
     const beganMs = this.#context.clock.monotonic();
+    const beganMicros = this.#context.clock.now();
     const newest = await readNewest(this.#context, this.#store, this.#view).catch((error: unknown) => {
       if (error instanceof WentBack) this.#wentBack = error;
       throw error;
     });
     this.#readAtMs = beganMs;
+    this.#oldHeads.noteRefresh(beganMicros);
     // Only refreshes move the map, and one at a time: this map is the newer one.
     this.#replace(joinStates(newest, this.#view.shards));
     return this.#view;

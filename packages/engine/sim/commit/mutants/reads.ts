@@ -53,7 +53,7 @@ export const READ_MUTANTS: readonly Mutant[] = [
             const raises = shards
                 .filter(({ head }) => shardsRead.has(head.shard) && !shardsWritten.has(head.shard) && head.floor < timestamp)
                 .map((state) => ({ state, edit: { token, timestamp: 0, added: [], removed: [] }, patch: { floor: timestamp } }));
-            const changes = raises.length === 0 ? [] : await prepareChanges(manifest, raises);
+            const changes = raises.length === 0 ? [] : await keeper.prepare(raises);
             isRaised = raises.length === 0 || (changes !== undefined && (await swapHeads(manifest, changes)) === 'applied');
         }
         if ((await swapHeads(manifest, prepared)) === 'lost')`,

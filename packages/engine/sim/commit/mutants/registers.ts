@@ -38,8 +38,8 @@ export const REGISTER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: SETTLE,
-        find: 'headIn(register), change.expect + 1)',
-        replace: 'headIn(register), register.version)',
+        find: 'head, change.expect + 1)',
+        replace: 'head, register.version)',
       },
     ],
     runsMax: 1500,
@@ -83,7 +83,7 @@ export const REGISTER_MUTANTS: readonly Mutant[] = [
       {
         file: 'manifest/dist/swap-heads.js',
         find: 'refused = true;',
-        replace: "if (hasLostReply) return 'lost'; refused = true;",
+        replace: "if (failure !== undefined) return 'lost'; refused = true;",
       },
     ],
     runsMax: 500,
@@ -94,7 +94,7 @@ export const REGISTER_MUTANTS: readonly Mutant[] = [
       {
         file: 'manifest/dist/swap-heads.js',
         find: 'refused = true;',
-        replace: "if (!hasLostReply) return 'lost'; refused = true;",
+        replace: "if (failure === undefined) return 'lost'; refused = true;",
       },
     ],
     runsMax: 500,
