@@ -12,6 +12,9 @@ catalogs:
     '@aws-sdk/client-s3':
       specifier: 3.1169.0
       version: 3.1169.0
+    '@aws-sdk/credential-provider-node':
+      specifier: 3.972.97
+      version: 3.972.97
     asciichart:
       specifier: 1.5.25
       version: 1.5.25
@@ -352,6 +355,9 @@ importers:
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
         version: 3.1169.0
+      '@aws-sdk/credential-provider-node':
+        specifier: 'catalog:'
+        version: 3.972.97
       '@clortho/base':
         specifier: workspace:*
         version: link:../base
@@ -374,6 +380,9 @@ importers:
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
         version: 3.1169.0
+      '@aws-sdk/credential-provider-node':
+        specifier: 'catalog:'
+        version: 3.972.97
       '@clortho/base':
         specifier: workspace:*
         version: link:../base

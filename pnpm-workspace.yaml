@@ -8,6 +8,7 @@ pmOnFail: ignore
 catalog:
   "@aws-sdk/client-dynamodb": 3.1164.0
   "@aws-sdk/client-s3": 3.1169.0
+  "@aws-sdk/credential-provider-node": 3.972.97
   asciichart: 1.5.25
   bloom-filters: 3.0.4
   classic-level: 3.0.0

@@ -1,4 +1,14 @@
-/** An access key of a caller, or a function that returns one, as the clients of the AWS SDK take it. */
+/**
+ * Access keys for the clients of the AWS SDK: a caller's, those of its function, or those that the SDK finds.
+ *
+ *     looked up ──── the SDK keeps it ────┬── five minutes: still used, and the next is looked up beside ──┬── requests wait for the next
+ *
+ * Invariants:
+ * - Every look-up ends: by itself, the SDK would wait for ever for a container's agent, and all requests with it.
+ * - One that fails is a `CredentialsProviderError`, and never taken for the answer to a request: nothing was sent.
+ * - While a key is good, no request waits for a look-up or fails with it.
+ */
+import { abortable } from './abort.ts';
 import { type Clock, systemClock } from './clock.ts';
 import { isError } from './realms.ts';
 
@@ -13,35 +23,86 @@ interface Credentials {
 /** The same, without fields that are `undefined`. */
 type SdkCredentials = { readonly [Name in keyof Credentials]: NonNullable<Credentials[Name]> };
 
+/** `caller` tells of the client that asks: a role is assumed in its region. */
+type Provider = (caller?: Record<string, unknown>) => Promise<SdkCredentials>;
+
+/** Imports `@aws-sdk/credential-provider-node`. */
+type LoadChain = () => Promise<{ defaultProvider(options: { ignoreCache: boolean }): Provider }>;
+
 /** A part of the options of a client. */
 export interface CredentialsOption {
-  readonly credentials?: SdkCredentials | (() => Promise<SdkCredentials>);
+  readonly credentials: SdkCredentials | Provider;
 }
 
-/** All requests of a client wait for the one call of the function, and no time-out of theirs has begun. */
-const LOOK_UP_MS_MAX = 30_000;
+interface SdkClient {
+  readonly config: { readonly credentials: () => Promise<unknown> };
+  send(command: never, options?: { readonly abortSignal?: AbortSignal }): Promise<unknown>;
+}
 
-/**
- * Returns the option for `credentials`; without any, the SDK looks for some. A function that fails, or has not answered in half a minute,
- * fails the request with the name that the SDK gives such errors of its own, `CredentialsProviderError`: nothing was sent.
- */
+/** Requests that wait for a look-up have no time-out running. */
+const LOOK_UP_MS_MAX = 30_000;
+/** A key that ends sooner might not last until a request has arrived. */
+const LEFT_MS_MIN = 10_000;
+/** Between look-ups while a key is good: sources keep theirs, too, and give the same one again. */
+const REST_MS = 5000;
+
+/** Returns the option of one client for `credentials`; without any, the chain of the SDK looks for some. */
 export function credentialsOption(
   credentials: Credentials | (() => Promise<Credentials>) | undefined,
+  loadChain: LoadChain,
   clock: Clock = systemClock,
 ): CredentialsOption {
-  if (credentials === undefined) return {};
   if (typeof credentials === 'object') return { credentials: defined(credentials) };
-  return { credentials: () => lookUp(credentials, clock) };
+  // A new chain each time: one that hangs stays so. Its cache has the files of keys as they were when the process first read them.
+  const find: Provider = async (caller) =>
+    credentials === undefined
+      ? (await loadChain()).defaultProvider({ ignoreCache: true })(caller)
+      : defined(await credentials());
+  return { credentials: renewedAhead(find, clock) };
 }
 
-async function lookUp(credentials: () => Promise<Credentials>, clock: Clock): Promise<SdkCredentials> {
+/** Lets the signal of a request end its wait for keys, with `CLORTHO_ABORTED`. The SDK heeds it only from the signature on. */
+export function abortWaitsForKeys(client: SdkClient): void {
+  const send = client.send.bind(client);
+  client.send = async (command, options) => {
+    if (options?.abortSignal !== undefined) await abortable(client.config.credentials(), options.abortSignal);
+    return send(command, options);
+  };
+}
+
+/** The SDK asks once, and then for every request from five minutes before the key ends. */
+function renewedAhead(find: Provider, clock: Clock): Provider {
+  let key: SdkCredentials | undefined;
+  let looking: Promise<SdkCredentials> | undefined;
+  let restedMs = 0;
+  const look: Provider = async (caller) => {
+    try {
+      key = await inTime(find(caller), clock);
+      return key;
+    } finally {
+      looking = undefined;
+      restedMs = clock.monotonic() + REST_MS;
+    }
+  };
+  return async (caller) => {
+    const endMs = key?.expiration?.getTime() ?? Number.POSITIVE_INFINITY;
+    const good = endMs - clock.now() / 1000 > LEFT_MS_MIN ? key : undefined;
+    if (good !== undefined && (looking !== undefined || clock.monotonic() < restedMs)) return good;
+    looking ??= look(caller);
+    if (good === undefined) return looking;
+    looking.catch(() => undefined); // If they go on failing, requests are told once the key has ended.
+    return good;
+  };
+}
+
+async function inTime(found: Promise<SdkCredentials>, clock: Clock): Promise<SdkCredentials> {
   const answered = new AbortController();
   const late = async (): Promise<never> => {
     await clock.sleep(LOOK_UP_MS_MAX, answered.signal, { background: true });
-    throw new Error(`the function for credentials has not answered: waitedMs=${LOOK_UP_MS_MAX}`);
+    throw new Error(`the source of credentials has not answered: waitedMs=${LOOK_UP_MS_MAX}`);
   };
   try {
-    return defined(await Promise.race([credentials(), late()]));
+    return await Promise.race([found, late()]);
   } catch (cause) {
     const reason = isError(cause) ? cause.message : String(cause);
     throw Object.assign(new Error(reason, { cause }), { name: 'CredentialsProviderError' });

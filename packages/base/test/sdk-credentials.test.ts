@@ -2,21 +2,53 @@ import { expect, it } from 'vitest';
 import { type Clock, credentialsOption, systemClock } from '../src/index.ts';
 
 const KEY = { accessKeyId: 'KEY', secretAccessKey: 'secret' };
+const hasty: Clock = { ...systemClock, sleep: (_, signal) => systemClock.sleep(1, signal) };
+const noChain = (): never => expect.unreachable();
 
 function lookUp(credentials: () => Promise<typeof KEY>, clock?: Clock): Promise<unknown> {
-  return (credentialsOption(credentials, clock).credentials as () => Promise<unknown>)();
+  return (credentialsOption(credentials, noChain, clock).credentials as () => Promise<unknown>)();
 }
 
 it('leaves out what is not given', async () => {
-  expect(credentialsOption(undefined)).toStrictEqual({});
-  expect(credentialsOption({ ...KEY, sessionToken: undefined })).toStrictEqual({ credentials: KEY });
+  expect(credentialsOption({ ...KEY, sessionToken: undefined }, noChain)).toStrictEqual({ credentials: KEY });
   expect(await lookUp(async () => KEY)).toStrictEqual(KEY);
 });
+
+it('gives up a chain of the SDK that hangs, and asks a new one', async () => {
+  const chains = [() => new Promise<never>(() => undefined), async () => KEY];
+  const defaultProvider = () => chains.shift() as () => Promise<typeof KEY>;
+  const ask = credentialsOption(undefined, async () => ({ defaultProvider }), hasty)
+    .credentials as () => Promise<unknown>;
+  await expect(ask()).rejects.toThrow('has not answered');
+  expect(await ask()).toBe(KEY);
+});
+
+it.each([true, false])(
+  'uses a key to its end, and looks for the next one now and then: found=%s',
+  async (isFound) => {
+    let nowMs = 0;
+    const clock: Clock = { ...systemClock, now: () => nowMs * 1000, monotonic: () => nowMs };
+    const looks: number[] = [];
+    const source = async () => {
+      looks.push(nowMs);
+      if (nowMs === 0 || (isFound && nowMs === 15_000))
+        return { ...KEY, expiration: new Date(nowMs + 30_000) };
+      throw new Error('down');
+    };
+    const ask = credentialsOption(source, noChain, clock).credentials as () => Promise<unknown>;
+    for (; nowMs < 20_000; nowMs += 1000) {
+      expect(await Promise.all([ask(), ask()])).toMatchObject([KEY, KEY]);
+      await systemClock.sleep(0);
+    }
+    expect(looks).toEqual([0, 5000, 10_000, 15_000]);
+    if (isFound) expect(await ask()).toMatchObject({ expiration: new Date(45_000) });
+    else await expect(ask()).rejects.toThrow('down');
+  },
+);
 
 it('fails as the SDK does where a function fails, or never answers', async () => {
   const name = 'CredentialsProviderError';
   await expect(lookUp(() => Promise.reject(new Error('no')))).rejects.toMatchObject({ name, message: 'no' });
-  const hasty: Clock = { ...systemClock, sleep: (_, signal) => systemClock.sleep(1, signal) };
   const hung = lookUp(() => new Promise(() => undefined), hasty);
   await expect(hung).rejects.toMatchObject({ name, message: expect.stringContaining('has not answered') });
 });

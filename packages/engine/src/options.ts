@@ -159,6 +159,7 @@ export type StoreEvent =
 
 /** How to reach AWS, or a server that speaks its protocols. */
 export interface AwsOptions {
+  /** What the SDK finds by default. Name it together with `s3Endpoint`: else files are signed for `us-east-1`. */
   readonly region?: string | undefined;
   /** For S3; `AWS_ENDPOINT_URL_S3` or `AWS_ENDPOINT_URL` by default. */
   readonly s3Endpoint?: string | undefined;

@@ -1,10 +1,11 @@
 /**
  * Requests to a cloud, tried again within a budget, without ever guessing what became of a write.
  *
- * An attempt fails in one of five ways:
+ * An attempt fails in one of six ways:
  *
  *     lost       the backend says that the condition did not hold
- *     refused    certainly not applied, and never will be: missing table, wrong credentials, bad request
+ *     refused    certainly not applied, and never will be: missing table, no permission, bad request
+ *     badKeys    certainly not applied: tried once more, if other keys can be looked up
  *     retryable  certainly not applied this time: in conflict with a transaction, nothing listens there
  *     throttled  the same, and the backend asks for patience: it is waited for, within a bound of its own
  *     uncertain  may have been applied, or may yet be: connection reset, timeout, internal error
@@ -29,7 +30,7 @@ import type { Register } from './register-store.ts';
 /** How an attempt failed. */
 export type Failure =
   | { readonly kind: 'lost'; readonly current: readonly (Register | undefined)[] }
-  | { readonly kind: 'refused' | 'retryable' | 'throttled'; readonly error: ClorthoError }
+  | { readonly kind: 'refused' | 'badKeys' | 'retryable' | 'throttled'; readonly error: ClorthoError }
   | { readonly kind: 'uncertain'; readonly cause: unknown };
 
 /** The budget of a call: about ten seconds, then the caller decides. Throttling slows calls down for much longer. */
@@ -47,6 +48,8 @@ export interface AttemptContext {
   readonly policy: RetryPolicy;
   readonly clock: Clock;
   readonly random: Random;
+  /** Whether keys that were refused are followed by others. */
+  readonly looksUpKeys: boolean;
   /** Tells whether the store was closed, after which nothing is tried again. */
   readonly closed: () => boolean;
 }
@@ -108,14 +111,16 @@ export async function attemptWrite(
 }
 
 function attempt<T>(
-  { policy, clock, random, closed }: AttemptContext,
+  { policy, clock, random, closed, looksUpKeys }: AttemptContext,
   signal: AbortSignal | undefined,
   classify: (error: unknown) => Failure,
   send: () => Promise<T>,
 ): Promise<T> {
+  let renewals = 0;
   const isWorthRetrying = (error: unknown): RetryVerdict => {
     if (!(error instanceof AttemptFailed) || closed() || signal?.aborted === true) return false;
     const { kind } = error.failure;
+    if (kind === 'badKeys') return looksUpKeys && renewals++ === 0;
     return kind === 'throttled' ? kind : kind === 'retryable' || kind === 'uncertain';
   };
   return retry(policy, { clock, random, signal }, isWorthRetrying, async () => {

@@ -36,8 +36,6 @@ const CREDENTIALS: ReadonlySet<string> = new Set([
   'MissingAuthenticationTokenException',
   'IncompleteSignatureException',
   'ExpiredTokenException',
-  'CredentialsProviderError',
-  'TokenProviderError',
   'TokenRefreshRequired',
   'InvalidAccessKeyId',
   'InvalidToken',
@@ -82,9 +80,12 @@ export function awsFailure(store: string, error: unknown): Failure {
     return { kind: 'retryable', error: failed('CLORTHO_UNAVAILABLE', 'the clock of this machine is wrong') };
   if (MISSING.has(name))
     return { kind: 'refused', error: failed('CLORTHO_NOT_FOUND', 'table or bucket is missing') };
-  if (CREDENTIALS.has(name) || FORBIDDEN.has(name) || status === 401 || status === 403) {
-    return { kind: 'refused', error: failed('CLORTHO_UNAVAILABLE', 'credentials were refused') };
-  }
+  if (name === 'CredentialsProviderError')
+    return { kind: 'refused', error: failed('CLORTHO_UNAVAILABLE', 'no credentials were found') };
+  if (CREDENTIALS.has(name))
+    return { kind: 'badKeys', error: failed('CLORTHO_UNAVAILABLE', 'credentials were refused') };
+  if (FORBIDDEN.has(name) || status === 401 || status === 403)
+    return { kind: 'refused', error: failed('CLORTHO_UNAVAILABLE', 'permission was denied') };
   if (status === 301)
     return { kind: 'refused', error: failed('CLORTHO_INVALID', 'the bucket is in another region') };
   if (status === 307)

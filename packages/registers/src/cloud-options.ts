@@ -69,14 +69,14 @@ export function clientOptions(options: CloudOptions): ClientOptions {
     },
     ...(region !== undefined && { region }),
     ...(endpoint !== undefined && { endpoint }),
-    ...credentialsOption(credentials),
+    ...credentialsOption(credentials, () => import('@aws-sdk/credential-provider-node')),
   };
 }
 
 /** Returns the context of the attempts of a store. */
 export function attemptContext(name: string, options: CloudOptions, closed: () => boolean): AttemptContext {
   const { retry: policy = RETRY_DEFAULT, clock = systemClock, random = systemRandom } = options;
-  return { name, policy, clock, random, closed };
+  return { name, policy, clock, random, closed, looksUpKeys: typeof options.credentials !== 'object' };
 }
 
 /** Silences the SDK's notice about Node 20, which this package supports; to be called before the SDK is loaded. */

@@ -5,7 +5,13 @@
  * the client is retired, and the next request makes one that looks for credentials again: a store recovers from
  * keys that expired or were rotated without being reopened.
  */
-import { endTricklingAnswers, type Renewable, type RequestHandler, renewable } from '@clortho/base';
+import {
+  abortWaitsForKeys,
+  endTricklingAnswers,
+  type Renewable,
+  type RequestHandler,
+  renewable,
+} from '@clortho/base';
 import { refusesCredentials } from './aws-failure.ts';
 import { type CloudOptions, REQUEST_TIMEOUT_MS } from './cloud-options.ts';
 
@@ -18,10 +24,10 @@ export interface LoadedClient<Sdk, Client> {
 /** A client that is there when it is needed. */
 export type LazyClient<Sdk, Client> = Renewable<LoadedClient<Sdk, Client>>;
 
-interface SdkClient {
+type SdkClient = Parameters<typeof abortWaitsForKeys>[0] & {
   readonly config: { readonly requestHandler: RequestHandler };
   destroy(): void;
-}
+};
 
 /** Returns a client that `load` makes when it is first used. */
 export function lazyClient<Sdk, Client extends SdkClient>(
@@ -31,6 +37,7 @@ export function lazyClient<Sdk, Client extends SdkClient>(
   const open = async (): Promise<LoadedClient<Sdk, Client>> => {
     const loaded = await load();
     endTricklingAnswers(loaded.client.config.requestHandler, requestTimeoutMs);
+    abortWaitsForKeys(loaded.client);
     return loaded;
   };
   return renewable({ open, close: ({ client }) => client.destroy(), isSpent: refusesCredentials });

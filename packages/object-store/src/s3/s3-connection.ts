@@ -2,7 +2,7 @@
  * A bucket as a place to send requests to: bounded, repeated, cancelled, with errors of ours.
  *
  * The SDK is imported and its client made with the first request: the import alone takes 280 ms. A client keeps the keys
- * that it found; when the service refuses them, the next request makes another client, which looks for keys again.
+ * that it found; when the service refuses them, the request is repeated once, by another client, which looks for keys again.
  *
  * Invariants:
  * - The SDK itself never repeats a request (`maxAttempts: 1`): whoever repeats must know that an earlier attempt
@@ -13,6 +13,7 @@
 import type * as Sdk from '@aws-sdk/client-s3';
 import {
   abortedError,
+  abortWaitsForKeys,
   type Clock,
   credentialsOption,
   endTricklingAnswers,
@@ -75,6 +76,7 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
   const clock = options.clock ?? systemClock;
   const random = options.random ?? systemRandom;
   const policy = options.retry ?? S3_RETRY_DEFAULT;
+  const looksUpKeys = typeof options.credentials !== 'object';
   const inPlace = places(options.concurrency ?? 64);
   const endpoint = options.endpoint ?? `AWS ${options.region ?? ''}`.trim();
   const place: S3Place = { name: `s3://${options.bucket}`, bucket: options.bucket, endpoint };
@@ -100,9 +102,12 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
     ) {
       const requestOptions = sendOptions(signal);
       let unreachable = 0;
+      let renewals = 0;
       const repeats = (error: unknown): RetryVerdict => {
+        if (signal?.aborted === true) return false;
+        if (looksUpKeys && refusesCredentials(error) && renewals++ === 0) return true;
         if (isUnreachable(error)) unreachable += 1;
-        return unreachable < UNREACHABLE_ATTEMPTS_MAX && signal?.aborted !== true && isRepeatable(error);
+        return unreachable < UNREACHABLE_ATTEMPTS_MAX && isRepeatable(error);
       };
       const send = (): Promise<T> =>
         s3.use(async (loaded) => {
@@ -165,7 +170,7 @@ async function openClient(
   const client = new sdk.S3Client({
     ...(region === undefined ? {} : { region }),
     ...(endpoint === undefined ? {} : { endpoint }),
-    ...credentialsOption(credentials),
+    ...credentialsOption(credentials, () => import('@aws-sdk/credential-provider-node')),
     forcePathStyle: options.forcePathStyle ?? endpoint !== undefined,
     maxAttempts: 1,
     systemClockOffset,
@@ -179,6 +184,7 @@ async function openClient(
       httpsAgent: agent,
     },
   });
+  abortWaitsForKeys(client);
   digestInTurns(client, closing);
   allowSlowUploads(client.config.requestHandler, requestTimeoutMs);
   endTricklingAnswers(client.config.requestHandler, requestTimeoutMs);

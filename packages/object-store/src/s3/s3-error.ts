@@ -74,7 +74,11 @@ export function s3Error(cause: unknown, place: S3Place): ClorthoError {
     );
   if (status === 403 || refusesCredentials(cause)) {
     const facts = `store=${place.name} endpoint=${place.endpoint} ${reason}`;
-    return error('CLORTHO_UNAVAILABLE', 'the credentials were refused', facts);
+    return error(
+      'CLORTHO_UNAVAILABLE',
+      code === 'AccessDenied' ? 'permission was denied' : 'the credentials were refused',
+      facts,
+    );
   }
   if (status === 301 || ELSEWHERE.has(code)) {
     return error('CLORTHO_INVALID', 'the bucket is in another region', `bucket=${place.bucket} ${reason}`);

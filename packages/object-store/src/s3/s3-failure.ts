@@ -9,6 +9,7 @@
  *     503 SlowDown, 429: throttled        yes      no
  *     500, 502, 503, 504                  yes      yes
  *     409 ConditionalRequestConflict      yes      no
+ *     keys that can be looked up again    once     no
  *     other 4xx, 501                      no       no
  *
  * Sources: S3 "Error responses" and "Conditional writes"; 500 leaves either value ("best practices for errors").
@@ -76,8 +77,6 @@ const UNSERVED = new Set([
 const REPEATED = new Set([...UNSERVED, 'InternalError', 'ServiceUnavailable', 'RequestTimeout']);
 
 const CREDENTIALS = new Set([
-  'CredentialsProviderError',
-  'TokenProviderError',
   'TokenRefreshRequired',
   'InvalidAccessKeyId',
   'InvalidToken',

@@ -3,7 +3,7 @@ import { systemClock } from '@clortho/base';
 import { startS3Server } from '@clortho/testkit';
 import { expect, test } from 'vitest';
 import { createBucket, type S3Credentials, s3ObjectStore } from '../../src/index.ts';
-import { bytesOf, failure, failures, keysOf } from '../fixture.ts';
+import { bytesOf, failures, keysOf } from '../fixture.ts';
 import { failFirst, testBucket } from './bucket.ts';
 
 const REPLACED = { accessKeyId: 'second-key', secretAccessKey: 'second-secret' };
@@ -40,15 +40,15 @@ test('keys that were replaced are looked for again, without reopening', async ()
     expect(error.message).toContain('the credentials were refused: store=s3://faulty');
     expect(error.cause).toMatchObject({ $metadata: { httpStatusCode: 403 } });
   }
-  expect(place.lookups).toBe(calls.length);
+  expect(place.lookups).toBe(2 * calls.length);
   place.keys = REPLACED;
   expect(await store.get('a')).toEqual(bytesOf('1'));
   expect(await keysOf(store)).toEqual(['a', 'b']);
-  expect(place.lookups).toBe(calls.length + 1);
+  expect(place.lookups).toBe(2 * calls.length + 1);
   await store.close();
 });
 
-test('a token that expired is refused, and looked for again with the next call', async () => {
+test('a token that expired is looked for once more, and again with the next call', async () => {
   const { server, place, store } = await lookingStore();
   await store.put('a', bytesOf('1'));
   server.faults.onRequest = () => ({ kind: 'error', status: 400, code: 'ExpiredToken' });
@@ -56,7 +56,7 @@ test('a token that expired is refused, and looked for again with the next call',
   expect(error?.cause).toMatchObject({ name: 'ExpiredToken' });
   server.faults.onRequest = undefined;
   expect(await store.get('a')).toEqual(bytesOf('1'));
-  expect(place.lookups).toBe(2);
+  expect(place.lookups).toBe(3);
   await store.close();
 });
 
@@ -64,7 +64,6 @@ test('so is one that a HEAD meets, whose answer has no code', async () => {
   const { server, place, store } = await lookingStore();
   await store.put('a', bytesOf('1'));
   failFirst(server, 'HeadObject', [{ kind: 'error', status: 400, code: 'ExpiredToken' }]);
-  await failure(store.head('a'), 'CLORTHO_UNAVAILABLE');
   expect(await store.head('a')).toMatchObject({ bytes: 1 });
   expect(place.lookups).toBe(2);
   await store.close();
@@ -85,7 +84,6 @@ test('a request under way with keys that were replaced ends as it began', async 
   await expect.poll(() => server.counters.operations.GetObject).toBe(1);
   server.replaceKey(REPLACED);
   place.keys = REPLACED;
-  await failure(store.get('a'), 'CLORTHO_UNAVAILABLE');
   expect(await store.get('a')).toEqual(bytesOf('1'));
   release();
   expect(await early).toEqual(bytesOf('1'));

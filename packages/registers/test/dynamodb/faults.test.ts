@@ -231,7 +231,8 @@ describe('credentials', () => {
       await store.compareAndSwap(one);
       await store.read(['a']);
       expect(lookups).toBe(1);
-      strike('GetItem', { kind: 'error', code: 'ExpiredTokenException' });
+      const expired = { kind: 'error', code: 'ExpiredTokenException' } as const;
+      strike('GetItem', expired, expired);
       await expect(store.read(['a'])).rejects.toMatchObject({
         code: 'CLORTHO_UNAVAILABLE',
         message: expect.stringContaining('credentials were refused'),
@@ -246,7 +247,7 @@ describe('credentials', () => {
       }
       current = good();
       expect(await store.compareAndSwap([{ key: 'a', expect: 1, value }])).toEqual({ applied: true });
-      expect(lookups).toBe(4);
+      expect(lookups).toBe(3 * 2 + 1); // Each call that was refused has tried two.
     });
   });
 
