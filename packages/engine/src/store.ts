@@ -256,8 +256,8 @@ export class Store {
     const { manifest, keeper, catalog, record } = this.#opened;
     const moment = ownedTime(timestamp);
     return abortableUntilSent(options.signal, async (send) => {
-      await catalog.refresh();
-      const view = await keeper.refresh();
+      await catalog.refresh(options.signal);
+      const view = await keeper.refresh(options.signal);
       const horizon = checkedAsOf(moment, view, record.time, manifest.clock);
       // To close a time is a change, too.
       if (view.shards.some(({ head }) => horizon > settledTimestamp(head))) send();

@@ -34,6 +34,12 @@ const AT_ONCE_MAX = 2048;
 /** Files of neighbouring ages. */
 interface Group {
   readonly files: readonly FileEntry[];
+  readonly kept: Kept;
+}
+
+/** What lasts of a group, as long as its oldest file. It must not hold the newer ones: they keep later groups, and so on for ever. */
+interface Kept {
+  readonly serials: readonly number[];
   /** `undefined` until it is made; `null` if the parts of the files that are shown have none. */
   index?: RangeDeleteIndex | null;
   loading?: Promise<void> | undefined;
@@ -42,7 +48,10 @@ interface Group {
 /** By the delta array of a view, which is never changed in place. `null`: there are none; a flight: they are being loaded. */
 const ofTiers = new WeakMap<readonly FileEntry[], RangeDeletes | null | Flight<RangeDeletes | undefined>>();
 /** By their oldest files. */
-const groups = new WeakMap<FileEntry, Group>();
+const keptGroups = new WeakMap<FileEntry, Kept>();
+/** Ids do not tell a file from what is left of it when it is cut. */
+const serials = new WeakMap<FileEntry, number>();
+let lastSerial = 0;
 
 /** Returns the range deletes, `undefined` if there are none, or BLOCKED if a file must be opened first, or many are not in an index yet. */
 export function rangeDeletesOf(
@@ -53,11 +62,11 @@ export function rangeDeletesOf(
   if (known !== undefined) return known instanceof Flight ? BLOCKED : (known ?? undefined);
   const all = groupsOf(delta);
   for (const group of all) {
-    if (group.index !== undefined) continue;
+    if (group.kept.index !== undefined) continue;
     if (countOf(group.files) > AT_ONCE_MAX) return BLOCKED;
     const opened = group.files.flatMap((file) => tables.get(file) ?? []);
     if (opened.length < group.files.length) return BLOCKED;
-    group.index = allSteps(indexOf(group, opened));
+    group.kept.index = allSteps(indexOf(group, opened));
   }
   return noted(delta, all);
 }
@@ -97,20 +106,33 @@ function groupsOf(delta: readonly FileEntry[]): Group[] {
   const files = delta.filter((file) => file.rangeDeletes > 0).reverse();
   const found: Group[] = [];
   for (let first = 0, left = countOf(files); first < files.length; ) {
-    const oldest = files[first] as FileEntry;
-    let group = groups.get(oldest);
-    const isKept =
-      group?.files.every((file, at) => file === files[first + at]) === true &&
-      (left > FEW_MAX ? 2 : 1) * countOf(group.files) >= left;
-    if (group === undefined || !isKept) {
-      group = { files: files.slice(first, groupEnd(files, first, left)) };
-      groups.set(oldest, group);
-    }
+    const group = keptGroup(files, first, left) ?? newGroup(files.slice(first, groupEnd(files, first, left)));
     found.push(group);
     first += group.files.length;
     left -= countOf(group.files);
   }
   return found;
+}
+
+/** Returns the group that began at `first` before, if it still serves. */
+function keptGroup(all: readonly FileEntry[], first: number, left: number): Group | undefined {
+  const kept = keptGroups.get(all[first] as FileEntry);
+  if (kept === undefined) return undefined;
+  const files = all.slice(first, first + kept.serials.length);
+  const areSame =
+    files.length === kept.serials.length && files.every((file, at) => serialOf(file) === kept.serials[at]);
+  return areSame && (left > FEW_MAX ? 2 : 1) * countOf(files) >= left ? { files, kept } : undefined;
+}
+
+function newGroup(files: readonly FileEntry[]): Group {
+  const kept = { serials: files.map(serialOf) };
+  keptGroups.set(files[0] as FileEntry, kept);
+  return { files, kept };
+}
+
+function serialOf(file: FileEntry): number {
+  if (!serials.has(file)) serials.set(file, ++lastSerial);
+  return serials.get(file) as number;
 }
 
 /** Returns where a new group ends that begins at `first`; from there on the files have `left` range deletes. */
@@ -124,15 +146,15 @@ function groupEnd(files: readonly FileEntry[], first: number, left: number): num
 
 /** Gives a group its index. */
 async function load(tables: Tables, group: Group): Promise<void> {
-  if (group.index !== undefined) return;
+  if (group.kept.index !== undefined) return;
   const make = async (): Promise<void> => {
     const opened = await Promise.all(group.files.map((file) => tables.open(file)));
-    group.index ??= await new Pace(tables.clock, 1).run(indexOf(group, opened));
+    group.kept.index ??= await new Pace(tables.clock, 1).run(indexOf(group, opened));
   };
-  group.loading ??= make().finally(() => {
-    group.loading = undefined;
+  group.kept.loading ??= make().finally(() => {
+    group.kept.loading = undefined;
   });
-  return group.loading;
+  return group.kept.loading;
 }
 
 /** Comes to the index of a group; `opened` are its files. */
@@ -149,7 +171,7 @@ function* indexOf({ files }: Group, opened: readonly Sst[]): Steps<RangeDeleteIn
 
 /** Returns the range deletes of a tier whose groups all have their indexes, and remembers them. */
 function noted(delta: readonly FileEntry[], all: readonly Group[]): RangeDeletes | undefined {
-  const indexes = all.flatMap(({ index }) => index ?? []);
+  const indexes = all.flatMap(({ kept }) => kept.index ?? []);
   const rangeDeletes = indexes.length > 1 ? new RangeDeleteUnion(indexes) : indexes[0];
   ofTiers.set(delta, rangeDeletes ?? null);
   return rangeDeletes;

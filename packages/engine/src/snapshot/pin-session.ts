@@ -93,7 +93,7 @@ export class PinSession {
       await this.#write();
     } catch (error) {
       this.#pins.delete(pin.id);
-      if (this.#pins.size === 0) this.#stop?.abort();
+      if (this.#pins.size === 0) this.#stopRenewing();
       // The register may still hold everything.
       if (this.#lost === undefined) await this.#write().catch(() => undefined);
       throw error;
@@ -144,7 +144,7 @@ export class PinSession {
   /** Lets go of a pin; one that was lost is gone already. */
   async unpin(id: string): Promise<void> {
     if (!this.#pins.delete(id)) return;
-    if (this.#pins.size === 0) this.#stop?.abort();
+    if (this.#pins.size === 0) this.#stopRenewing();
     try {
       await this.#write();
     } catch (error) {
@@ -174,7 +174,7 @@ export class PinSession {
 
   /** Ends the session and its renewals. */
   async close(): Promise<void> {
-    this.#stop?.abort();
+    this.#stopRenewing();
     this.#pins.clear();
     // After a first write that is under way: what it held is let go, and no pin comes after it.
     this.#nextWrite = undefined;
@@ -189,8 +189,14 @@ export class PinSession {
     });
   }
 
+  #stopRenewing(): void {
+    this.#stop?.abort();
+    // Its reason has a stack, and that holds the snapshot which was closed.
+    this.#stop = undefined;
+  }
+
   #renewWhilePinned(): void {
-    if (this.#pins.size === 0 || (this.#stop !== undefined && !this.#stop.signal.aborted)) return;
+    if (this.#pins.size === 0 || this.#stop !== undefined) return;
     this.#stop = new AbortController();
     const { signal } = this.#stop;
     const renew = async (): Promise<void> => {
@@ -288,7 +294,7 @@ export class PinSession {
   }
 
   #lose(reason: string, cause: unknown): ClorthoError {
-    this.#stop?.abort();
+    this.#stopRenewing();
     this.#lost ??= new ClorthoError(
       'CLORTHO_CLOSED',
       `the snapshot's pin was lost, open a new one: ${reason}`,

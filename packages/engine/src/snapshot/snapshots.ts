@@ -4,13 +4,17 @@
  * Invariants:
  * - A session that was lost took its snapshots with it; those to come are pinned by another one.
  */
-import { abortable } from '@clortho/base';
+import { abortable, limiter } from '@clortho/base';
 import { PinSession } from './pin-session.ts';
 import { Snapshot, type SnapshotContext } from './snapshot.ts';
+
+/** One that has begun goes on without its caller: while registers hang, no more than these pile up. */
+const TAKES_MAX = 256;
 
 /** See the module. */
 export class Snapshots {
   readonly #context: Omit<SnapshotContext, 'session'>;
+  readonly #takes = limiter(TAKES_MAX);
   #session: PinSession;
 
   /** Nothing is pinned yet. */
@@ -21,7 +25,7 @@ export class Snapshots {
 
   /** Does what `Store.snapshot` says. */
   async take(signal: AbortSignal): Promise<Snapshot> {
-    const taken = this.#takeInAnySession(signal);
+    const taken = this.#takes.run(() => this.#takeInAnySession(signal), signal);
     try {
       return await abortable(taken, signal);
     } catch (error) {

@@ -106,7 +106,7 @@ class ReferencesReading {
   /** Reads the record, the map, and the heads with all that they stand for. */
   async readRegisters(): Promise<void> {
     const { keeper, catalog } = this.#context;
-    await this.#guard(STORE_KEY, undefined, () => catalog.refresh());
+    await this.#guard(STORE_KEY, undefined, () => catalog.refresh(this.#signal));
     let { map } = keeper.view;
     await this.#guard(SHARD_MAP_KEY, undefined, async () => {
       ({ map } = await keeper.readMap());
