@@ -59,7 +59,12 @@ export { type PagedFile, recentPages } from './recent-pages.ts';
 export { type Renewable, type RenewableOptions, renewable } from './renewable.ts';
 export { type RetryContext, type RetryPolicy, type RetryVerdict, retry } from './retry.ts';
 export { Rounds } from './rounds.ts';
-export { abortWaitsForKeys, type CredentialsOption, credentialsOption } from './sdk-credentials.ts';
+export {
+  abortWaitsForKeys,
+  type CredentialsOption,
+  credentialsOption,
+  mayFindKeysSoon,
+} from './sdk-credentials.ts';
 export { Slabs } from './slabs.ts';
 export { allSteps, eachInSteps, type Steps } from './steps.ts';
 export { endTricklingAnswers, type RequestHandler } from './trickling.ts';

@@ -4,10 +4,12 @@
  *     looked up ──── the SDK keeps it ────┬── five minutes: still used, and the next is looked up beside ──┬── requests wait for the next
  *
  * Invariants:
- * - Every look-up ends: by itself, the SDK would wait for ever for a container's agent, and all requests with it.
+ * - Every wait for a look-up ends: by itself, the SDK waits for ever for a container's agent. The look-up cannot be ended; a late key is taken.
  * - One that fails is a `CredentialsProviderError`, and never taken for the answer to a request: nothing was sent.
  * - While a key is good, no request waits for a look-up or fails with it.
  */
+import { homedir } from 'node:os';
+import { basename, dirname } from 'node:path';
 import { abortable } from './abort.ts';
 import { type Clock, systemClock } from './clock.ts';
 import { isError } from './realms.ts';
@@ -27,7 +29,7 @@ type SdkCredentials = { readonly [Name in keyof Credentials]: NonNullable<Creden
 type Provider = (caller?: Record<string, unknown>) => Promise<SdkCredentials>;
 
 /** Imports `@aws-sdk/credential-provider-node`. */
-type LoadChain = () => Promise<{ defaultProvider(options: { ignoreCache: boolean }): Provider }>;
+type LoadChain = () => Promise<{ defaultProvider(options: ReturnType<typeof filesReadAnew>): Provider }>;
 
 /** A part of the options of a client. */
 export interface CredentialsOption {
@@ -53,10 +55,10 @@ export function credentialsOption(
   clock: Clock = systemClock,
 ): CredentialsOption {
   if (typeof credentials === 'object') return { credentials: defined(credentials) };
-  // A new chain each time: one that hangs stays so. Its cache has the files of keys as they were when the process first read them.
+  // A new chain each time: one that hangs stays so.
   const find: Provider = async (caller) =>
     credentials === undefined
-      ? (await loadChain()).defaultProvider({ ignoreCache: true })(caller)
+      ? (await loadChain()).defaultProvider(filesReadAnew())(caller)
       : defined(await credentials());
   return { credentials: renewedAhead(find, clock) };
 }
@@ -70,15 +72,68 @@ export function abortWaitsForKeys(client: SdkClient): void {
   };
 }
 
+/** Tells whether a look-up has failed for what usually passes: its source is throttled, in trouble, or out of reach. */
+export function mayFindKeysSoon(error: unknown): boolean {
+  if (!isError(error) || error.name !== 'CredentialsProviderError' || !isError(error.cause)) return false;
+  const { name, code, path, $metadata } = error.cause as NodeJS.ErrnoException & {
+    $metadata?: { httpStatusCode?: number };
+  };
+  const status = $metadata?.httpStatusCode ?? 0;
+  const isOfConnection = /^E[A-Z]+$|^EAI_/.test(code ?? '') && path === undefined;
+  return (
+    status >= 500 ||
+    status === 429 ||
+    isOfConnection ||
+    /Throttl|Timeout|LimitExceeded|IDPCommunication/.test(name)
+  );
+}
+
+/**
+ * The SDK keeps its files for the whole process, by their paths. Read anew under the usual ones, an edited region or endpoint would move
+ * open stores, and the application's own clients: so the paths are spelt differently.
+ */
+function filesReadAnew(): { ignoreCache: true; filepath: string; configFilepath: string } {
+  const pathOf = (variable: string, name: string): string => {
+    const path = (process.env[variable] || `~/.aws/${name}`).replace(
+      /^~(?=\/)/,
+      () => process.env['HOME'] || homedir(),
+    );
+    return `${dirname(path)}/./${basename(path)}`;
+  };
+  // Not before the chain comes to files: a process with keys in its environment need have no home.
+  return {
+    ignoreCache: true,
+    get filepath() {
+      return pathOf('AWS_SHARED_CREDENTIALS_FILE', 'credentials');
+    },
+    get configFilepath() {
+      return pathOf('AWS_CONFIG_FILE', 'config');
+    },
+  };
+}
+
 /** The SDK asks once, and then for every request from five minutes before the key ends. */
 function renewedAhead(find: Provider, clock: Clock): Provider {
   let key: SdkCredentials | undefined;
   let looking: Promise<SdkCredentials> | undefined;
+  /** Ends the wait for the latest look-up, whichever has found the key. */
+  let arrive: (found: SdkCredentials) => void;
+  let foundMs = 0;
   let restedMs = 0;
   const look: Provider = async (caller) => {
+    const before = key;
+    const take = (found: SdkCredentials): void => {
+      if (key !== before) return;
+      key = found;
+      foundMs = clock.monotonic();
+      arrive(found);
+    };
+    const arrived = new Promise<SdkCredentials>((resolve, reject) => {
+      arrive = resolve;
+      find(caller).then(take, reject);
+    });
     try {
-      key = await inTime(find(caller), clock);
-      return key;
+      return await inTime(arrived, clock);
     } finally {
       looking = undefined;
       restedMs = clock.monotonic() + REST_MS;
@@ -86,7 +141,9 @@ function renewedAhead(find: Provider, clock: Clock): Provider {
   };
   return async (caller) => {
     const endMs = key?.expiration?.getTime() ?? Number.POSITIVE_INFINITY;
-    const good = endMs - clock.now() / 1000 > LEFT_MS_MIN ? key : undefined;
+    // One that was just found is as good as any: the clock of this machine may be ahead.
+    const good =
+      endMs - clock.now() / 1000 > LEFT_MS_MIN || clock.monotonic() - foundMs < REST_MS ? key : undefined;
     if (good !== undefined && (looking !== undefined || clock.monotonic() < restedMs)) return good;
     looking ??= look(caller);
     if (good === undefined) return looking;

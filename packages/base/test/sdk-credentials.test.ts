@@ -23,6 +23,18 @@ it('gives up a chain of the SDK that hangs, and asks a new one', async () => {
   expect(await ask()).toBe(KEY);
 });
 
+it('takes a key that comes late, and uses it for a while although it seems to have ended', async () => {
+  const answers: ((key: typeof KEY) => void)[] = [];
+  const source = () => new Promise<typeof KEY>((resolve) => answers.push(resolve));
+  const ask = credentialsOption(source, noChain, { ...hasty, monotonic: () => 0 })
+    .credentials as () => Promise<unknown>;
+  await expect(ask()).rejects.toThrow('has not answered');
+  const second = ask();
+  const ended = { ...KEY, expiration: new Date(0) };
+  answers[0]?.(ended);
+  expect([await second, await ask(), answers.length]).toEqual([ended, ended, 2]);
+});
+
 it.each([true, false])(
   'uses a key to its end, and looks for the next one now and then: found=%s',
   async (isFound) => {

@@ -31,8 +31,11 @@ async function scene(backend: (typeof BACKENDS)[number]) {
     table: 'table',
     namespace: 'n',
     endpoint: server.endpoint,
-    region: server.region,
+    retry: { attemptsMax: 3, delayMs: 1, delayMsMax: 1, elapsedMsMax: 60_000 },
   };
+  const configure = (region: string): Promise<void> =>
+    writeFile(join(directory, 'config'), `[default]\nregion=${region}\n`);
+  await configure(server.region);
   await (isTable ? createTable : createBucket)({ ...options, credentials: FIRST });
   const store = (backend === 'objects' ? s3ObjectStore : isTable ? dynamoDbRegisterStore : s3RegisterStore)(
     options,
@@ -52,7 +55,14 @@ async function scene(backend: (typeof BACKENDS)[number]) {
       file,
       `[default]\naws_access_key_id=${accessKeyId}\naws_secret_access_key=${secretAccessKey}\n`,
     );
-  return { server, file, write, keep, expired: isTable ? 'ExpiredTokenException' : 'ExpiredToken' };
+  return {
+    server,
+    file,
+    write,
+    keep,
+    configure,
+    expired: isTable ? 'ExpiredTokenException' : 'ExpiredToken',
+  };
 }
 
 async function serve(listener: RequestListener): Promise<string> {
@@ -76,6 +86,16 @@ describe.each(BACKENDS)('%s', (backend) => {
     expect(await write('b')).toBe('none');
   });
 
+  it('stay in their region when its file is edited', async () => {
+    const { server, write, keep, configure } = await scene(backend);
+    for (const [round, key] of [FIRST, SECOND, FIRST].entries()) {
+      await keep(key);
+      server.replaceKey(key);
+      expect(await write(`k${round}`)).toBe('none');
+      await configure('no region');
+    }
+  });
+
   it.each([400, 503])('do not take a %i of STS for the answer to a write', async (status) => {
     const { file, write } = await scene(backend);
     const body = '<ErrorResponse><Error><Code>InvalidIdentityToken</Code></Error></ErrorResponse>';
@@ -85,7 +105,8 @@ describe.each(BACKENDS)('%s', (backend) => {
     vi.stubEnv('AWS_ROLE_ARN', 'arn:aws:iam::123456789012:role/store');
     vi.stubEnv('AWS_ENDPOINT_URL_STS', await serve(answer));
     expect(await write('a')).toBe('CLORTHO_UNAVAILABLE');
-    expect(answer).toHaveBeenCalled();
+    // The SDK tries three times by itself.
+    expect(answer.mock.calls.length).toBeGreaterThan(status === 503 ? 3 : 0);
   });
 
   it('heed a signal while the agent of a container does not answer', async () => {

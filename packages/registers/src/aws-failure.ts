@@ -4,7 +4,7 @@
  * Source: the retryable and definite errors of the DynamoDB and S3 developer guides; a 5xx answer and a broken
  * connection say nothing about whether the request took effect.
  */
-import { ClorthoError, isError } from '@clortho/base';
+import { ClorthoError, isError, mayFindKeysSoon } from '@clortho/base';
 import { type Failure, reasonOf } from './attempts.ts';
 
 /** Certainly had no effect: too many requests at a time. */
@@ -80,8 +80,13 @@ export function awsFailure(store: string, error: unknown): Failure {
     return { kind: 'retryable', error: failed('CLORTHO_UNAVAILABLE', 'the clock of this machine is wrong') };
   if (MISSING.has(name))
     return { kind: 'refused', error: failed('CLORTHO_NOT_FOUND', 'table or bucket is missing') };
+  if (/Region is missing/.test(text))
+    return { kind: 'refused', error: failed('CLORTHO_INVALID', 'no region is set') };
   if (name === 'CredentialsProviderError')
-    return { kind: 'refused', error: failed('CLORTHO_UNAVAILABLE', 'no credentials were found') };
+    return {
+      kind: mayFindKeysSoon(error) ? 'retryable' : 'refused',
+      error: failed('CLORTHO_UNAVAILABLE', 'no credentials were found'),
+    };
   if (CREDENTIALS.has(name))
     return { kind: 'badKeys', error: failed('CLORTHO_UNAVAILABLE', 'credentials were refused') };
   if (FORBIDDEN.has(name) || status === 401 || status === 403)
@@ -96,8 +101,6 @@ export function awsFailure(store: string, error: unknown): Failure {
   if ((UNREACHABLE.has(code) && !wasConnected) || /did not establish a connection/.test(text)) {
     return { kind: 'retryable', error: failed('CLORTHO_UNAVAILABLE', 'endpoint cannot be reached') };
   }
-  if (/Region is missing/.test(text))
-    return { kind: 'refused', error: failed('CLORTHO_INVALID', 'no region is set') };
   if (name === 'NotImplemented' || status === 501) {
     return { kind: 'refused', error: failed('CLORTHO_UNSUPPORTED', 'the service cannot do this') };
   }

@@ -56,6 +56,9 @@ export function s3Error(cause: unknown, place: S3Place): ClorthoError {
   // Whatever the status: what the answer would have said, nobody knows.
   if (isInterrupted(cause) || code === 'RequestTimeout')
     return error('CLORTHO_UNAVAILABLE', 'the request failed', `store=${place.name} ${reason}`);
+  if ((cause as Error).message === 'Region is missing') {
+    return error('CLORTHO_INVALID', 'no region was given or found', `store=${place.name}`);
+  }
   if (code === 'CredentialsProviderError') {
     return error('CLORTHO_UNAVAILABLE', 'no credentials were found', `store=${place.name} ${reason}`);
   }
@@ -82,9 +85,6 @@ export function s3Error(cause: unknown, place: S3Place): ClorthoError {
   }
   if (status === 301 || ELSEWHERE.has(code)) {
     return error('CLORTHO_INVALID', 'the bucket is in another region', `bucket=${place.bucket} ${reason}`);
-  }
-  if ((cause as Error).message === 'Region is missing') {
-    return error('CLORTHO_INVALID', 'no region was given or found', `store=${place.name}`);
   }
   if (status === 501)
     return error('CLORTHO_UNSUPPORTED', 'not offered by the server', `store=${place.name} ${reason}`);

@@ -14,7 +14,7 @@
  *
  * Sources: S3 "Error responses" and "Conditional writes"; 500 leaves either value ("best practices for errors").
  */
-import { isClorthoError, type RetryVerdict } from '@clortho/base';
+import { isClorthoError, mayFindKeysSoon, type RetryVerdict } from '@clortho/base';
 
 /** Thrown for an answer that arrived but is not whole. */
 export class DamagedAnswerError extends Error {}
@@ -122,7 +122,7 @@ export function isRepeatable(error: unknown): RetryVerdict {
   if (THROTTLED.has(codeOf(error)) || status === 429) return 'throttled';
   if (isUnreachable(error) || isInterrupted(error) || REPEATED.has(codeOf(error)) || isMistimed(error))
     return true;
-  return status !== undefined && status >= 500 && status !== 501;
+  return mayFindKeysSoon(error) || (status !== undefined && status >= 500 && status !== 501);
 }
 
 /** Tells whether the keys are no good, or no good any more, so that others may be. */
