@@ -117,6 +117,7 @@ export class Parts {
       view: () => keeper.view,
       family: (number) => catalog.byNumber(number)?.record,
       isFailing: (shard, family) => this.compactor.isFailing(shard, family),
+      lastError: () => this.compactor.stats().lastError,
     });
     // A handle that does not compact waits for nothing: it cannot know whether anybody does.
     if (options.compaction === 'manual') this.#pressure.release();

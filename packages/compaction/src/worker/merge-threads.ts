@@ -8,7 +8,7 @@
  *   `onDeath` ends these threads where they are stuck.
  */
 import { existsSync } from 'node:fs';
-import { isError, systemClock } from '@clortho/base';
+import { checkRoomForThread, isError, systemClock, THREAD_CODE_MIB } from '@clortho/base';
 import type { Piscina, TaskQueue } from 'piscina';
 import type { WorkerOutcome, WorkerTask } from './wire.ts';
 
@@ -114,7 +114,7 @@ export class MergeThreads implements Threads {
       // Else one that finds no room goes behind all others, again and again.
       stricterFIFO: true,
       idleTimeout: IDLE_MS,
-      resourceLimits: { maxOldGenerationSizeMb: heapMiB },
+      resourceLimits: { maxOldGenerationSizeMb: heapMiB, codeRangeSizeMb: THREAD_CODE_MIB },
       // An idle worker must hear its MessagePort.
       atomics: 'disabled',
     });
@@ -205,6 +205,7 @@ async function load(): Promise<{ readonly Pool: typeof Piscina; readonly filenam
     throw new Error(
       'merge-worker-entry.cjs is missing, as in a bundle: leave @clortho/* outside of it, or ignore this',
     );
+  checkRoomForThread();
   const { Piscina: Pool } = await import('piscina');
   return { Pool, filename: url.href };
 }

@@ -44,6 +44,8 @@ export interface BackPressureContext {
   family(number: number): FamilyRecord | undefined;
   /** Tells whether compaction keeps failing in a place. */
   isFailing(shard: number, family: string): boolean;
+  /** Returns the message of its last failure anywhere, if there was one. */
+  lastError(): string | undefined;
 }
 
 /** A family of a shard in which compaction is behind, or nearly. */
@@ -170,7 +172,11 @@ export class BackPressure {
   #refusal(): ClorthoError {
     this.#stats = { ...this.#stats, refusals: this.#stats.refusals + 1 };
     const facts = `load=${this.#stats.load.toFixed(2)} waitedMs=${STOP_MS_MAX}`;
-    return new ClorthoError('CLORTHO_UNAVAILABLE', `compaction has fallen behind, back off: ${facts}`);
+    const lastError = this.#context.lastError() ?? 'none';
+    return new ClorthoError(
+      'CLORTHO_UNAVAILABLE',
+      `compaction has fallen behind, back off: ${facts} lastError=${lastError}`,
+    );
   }
 
   #look(queue: BatchQueue, written: WrittenPlaces, ahead = 0): number {

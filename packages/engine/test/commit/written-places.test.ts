@@ -43,6 +43,7 @@ it('looks at a row once while writes wait, and at the families of a shard once i
       return recordOf(number);
     },
     isFailing: () => false,
+    lastError: () => undefined,
   });
   const writeTo = (key: string, number = 0): { readonly batch: ParsedBatch } => {
     const bytes = encodeUtf8(key);

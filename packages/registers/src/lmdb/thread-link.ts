@@ -11,7 +11,14 @@
  */
 import { existsSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { abortedError, addAbortListener, ClorthoError, removeAbortListener } from '@clortho/base';
+import {
+  abortedError,
+  addAbortListener,
+  ClorthoError,
+  checkRoomForThread,
+  removeAbortListener,
+  THREAD_CODE_MIB,
+} from '@clortho/base';
 import type { Deadlines } from './deadlines.ts';
 import { guardExit, newExitWords } from './exit-guard.ts';
 import {
@@ -62,15 +69,24 @@ const PRELOAD = /(?:^|\s)(?:-r|--require|--import)[=\s]/;
 /**
  * Starts a thread of this package. The arguments of the process are not its own: `--input-type` would refuse a file.
  *
- * @throws {ClorthoError} `CLORTHO_UNSUPPORTED` in a bundle, which does not have the thread's file, nor LMDB.
+ * @throws {ClorthoError} `CLORTHO_UNSUPPORTED` in a bundle, which does not have the thread's file, nor LMDB; `CLORTHO_UNAVAILABLE` at a limit of the process.
  */
-export const startWorker: StartWorker = (start) =>
-  new Worker(workerUrl(), {
-    name: 'clortho-lmdb',
-    workerData: start,
-    execArgv: [],
-    env: withoutPreloads(process.env),
-  });
+export const startWorker: StartWorker = (start) => {
+  const url = workerUrl();
+  try {
+    checkRoomForThread();
+    return new Worker(url, {
+      name: 'clortho-lmdb',
+      workerData: start,
+      execArgv: [],
+      env: withoutPreloads(process.env),
+      resourceLimits: { codeRangeSizeMb: THREAD_CODE_MIB },
+    });
+  } catch (cause) {
+    const message = `the LMDB thread cannot be started: file=${start.path} reason=${String(cause)}`;
+    throw new ClorthoError('CLORTHO_UNAVAILABLE', message, { cause });
+  }
+};
 
 /** What the application loads first would run again in the thread, and listen on its ports. Yarn's is needed to find packages. */
 function withoutPreloads(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {

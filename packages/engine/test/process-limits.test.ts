@@ -1,0 +1,53 @@
+/** Stores in processes with few descriptors or addresses. */
+import { execFile } from 'node:child_process';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { describe, expect, it, onTestFinished } from 'vitest';
+
+const ENGINE = new URL('../dist/linked/index.js', import.meta.url).href;
+
+/** Returns all that a script prints under a limit of `ulimit`. */
+async function printedUnder(limit: string, script: string): Promise<string> {
+  const cwd = await mkdtemp(join(tmpdir(), 'clortho-limits-'));
+  onTestFinished(() => rm(cwd, { recursive: true }));
+  const main = `import(${JSON.stringify(ENGINE)}).then(async ({ open }) => { ${script} })`;
+  const command = ['-c', `ulimit ${limit} && exec "$@"`, 'sh', process.execPath, '-e', main];
+  // Each arena of the C library reserves 64 MiB, and their number grows with that of the cores.
+  const { stdout, stderr } = await promisify(execFile)('sh', command, {
+    cwd,
+    env: { MALLOC_ARENA_MAX: '2' },
+  });
+  return (stdout + stderr).trim();
+}
+
+describe.runIf(process.platform === 'linux')('a store in a folder', () => {
+  it('writes and merges within 1.75 GiB of addresses', async () => {
+    const script = `
+      const store = await open('file:store', { tuning: { threads: 1 } });
+      for (let round = 0; round < 20; round += 1)
+        await store.write(Array.from({ length: 5000 }, (_, row) => ({ type: 'put', key: row + '/' + round, value: 'v' + row })));
+      await store.compact();
+      console.log((await store.stats()).compaction.failures);
+      await store.close();`;
+    expect(await printedUnder(`-v ${1.75 * 2 ** 20}`, script)).toBe('0');
+  });
+
+  it('loses no descriptors by writes that find too few for its thread', async () => {
+    const script = `
+      const count = () => fs.readdirSync('/proc/self/fd').length;
+      await (await open('file:store')).close();
+      const before = count();
+      const store = await open('file:store');
+      for (let round = 0; round < 30; round += 1) {
+        const held = Array.from({ length: 254 - count() }, () => fs.openSync('/dev/null'));
+        await store.put('k', 'v').catch(({ code }) => assert.equal(code, 'CLORTHO_UNAVAILABLE'));
+        for (const descriptor of held) fs.closeSync(descriptor);
+      }
+      await store.put('k', 'v');
+      await store.close();
+      console.log(count() - before);`;
+    expect(await printedUnder('-n 256', script)).toBe('0');
+  });
+});
