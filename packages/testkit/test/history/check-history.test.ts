@@ -444,3 +444,32 @@ describe('checking a history', () => {
     expect(text.split('\n')).toHaveLength(operations.length + 1);
   });
 });
+
+describe('a stale read of an unknown delete that was written over since', () => {
+  const [a, c] = [
+    { key: 'a', value: '1' },
+    { key: 'c', value: '1' },
+  ];
+  const gone = { key: 'a', value: undefined };
+
+  it.each([
+    ['unknown', 100, 'valid'],
+    ['unknown', 5, 'invalid'],
+    ['failed', 100, 'invalid'],
+  ] as const)('where that is %s and the read may be %i old, is %s', (outcome, stalenessMax, verdict) => {
+    const found = checkHistory([
+      { process: 'p', invoked: 0, returned: 1, outcome: 'ok', writes: [a, c], timestamp: 10 },
+      { process: 'q', invoked: 2, returned: outcome === 'failed' ? 3 : undefined, outcome, writes: [gone] },
+      {
+        process: 'p',
+        invoked: 4,
+        returned: 5,
+        outcome: 'ok',
+        writes: [a, c].map(({ key }) => ({ key, value: '2' })),
+        timestamp: 20,
+      },
+      { process: 'r', invoked: 50, returned: 51, outcome: 'ok', reads: [gone, c], stalenessMax },
+    ]);
+    expect(found.verdict).toBe(verdict);
+  });
+});

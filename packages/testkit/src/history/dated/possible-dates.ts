@@ -60,9 +60,12 @@ export function possibleDates(
     .sort((a, b) => a - b);
 }
 
-/** Returns the newest version that was acknowledged before a read began: the read saw it or a later one. */
-function newestBefore({ invoked }: PreparedOperation, versions: readonly Version[]): Version | undefined {
-  return versions.findLast(({ commit }) => commit.returned < invoked);
+/** Returns the newest version that was acknowledged before a read began, by more than it may be stale: the read saw it or a later one. */
+function newestBefore(
+  { invoked, source }: PreparedOperation,
+  versions: readonly Version[],
+): Version | undefined {
+  return versions.findLast(({ commit }) => commit.returned < invoked - (source.stalenessMax ?? 0));
 }
 
 /** Returns the commits of all shards that a write touches. */
