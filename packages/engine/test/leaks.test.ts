@@ -18,6 +18,11 @@ async function countAlive(references: readonly WeakRef<object>[]): Promise<numbe
   return references.filter((reference) => reference.deref() !== undefined).length;
 }
 
+/** While V8 optimises a closure on another thread it holds all that the closure sees. A leak is still there afterwards. */
+function expectAlive(references: readonly WeakRef<object>[]): ReturnType<typeof expect.poll<number>> {
+  return expect.poll(() => countAlive(references), { timeout: 20_000 });
+}
+
 it('the range deletes of an old view hold no later files', async () => {
   const noneOpen = { get: () => undefined } as unknown as Tables;
   const old = [{ rangeDeletes: 1 } as FileEntry];
@@ -27,8 +32,8 @@ it('the range deletes of an old view hold no later files', async () => {
     rangeDeletesOf(noneOpen, delta);
     return new WeakRef(delta[0] as FileEntry);
   });
-  expect(await countAlive(later)).toBe(delta.length);
-  expect(old).toHaveLength(1);
+  await expectAlive(later).toBe(3);
+  expect([old.length, delta.length]).toEqual([1, 3]);
 });
 
 it('a store does not hold the snapshot that was closed last', async () => {
@@ -37,7 +42,7 @@ it('a store does not hold the snapshot that was closed last', async () => {
   const closed = await store
     .snapshot()
     .then((snapshot) => snapshot.close().then(() => new WeakRef(snapshot)));
-  expect(await countAlive([closed])).toBe(0);
+  await expectAlive([closed]).toBe(0);
 });
 
 it.each<[string, (store: Store, signal: AbortSignal) => Promise<unknown>, number]>([
@@ -50,6 +55,10 @@ it.each<[string, (store: Store, signal: AbortSignal) => Promise<unknown>, number
   let hangs = false;
   const registers = hookedRegisters(backends.registers, () => (hangs ? gate.wait() : undefined));
   const store = await open('memory:', { ...backends, registers, compaction: 'manual' });
+  onTestFinished(() => {
+    gate.open();
+    return store.close();
+  });
   hangs = true;
   const reasons: WeakRef<object>[] = [];
   for (let index = 0; index < 600; index += 1) {
@@ -60,8 +69,5 @@ it.each<[string, (store: Store, signal: AbortSignal) => Promise<unknown>, number
     reasons.push(new WeakRef(caller.signal.reason));
     await called;
   }
-  const alive = await countAlive(reasons);
-  gate.open();
-  await store.close();
-  expect(alive).toBeLessThanOrEqual(aliveMax);
+  await expectAlive(reasons).toBeLessThanOrEqual(aliveMax);
 });
