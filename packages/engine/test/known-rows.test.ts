@@ -121,6 +121,27 @@ describe('what is known of rows', () => {
     },
   );
 
+  it('outlasts a range delete that is merged into base, unless that covers it', async () => {
+    await using store = await open('memory:', quiet);
+    const keys = ['j', 'k', 'l', 'm'];
+    await store.write(
+      keys.map((key) => ({ type: 'put', key, value: 'old' })),
+      { timestamp: 1 },
+    );
+    await store.getMany(keys);
+    await store.write(
+      [
+        { type: 'put', key: 'k', value: 'before' },
+        { type: 'deleteRange', start: 'k', end: 'm' },
+        { type: 'put', key: 'l', value: 'after' },
+      ],
+      { timestamp: 2 },
+    );
+    await store.compact();
+    expect(await hitsWhile(store, () => store.getMany(keys))).toBe(3);
+    expect((await store.getMany(keys)).map(text)).toEqual(['old', undefined, 'after', 'old']);
+  });
+
   it('is not trusted while a range delete of another handle has not been read', async () => {
     const options = { ...quiet, ...newBackends() };
     await using store = await open('memory:', options);

@@ -71,6 +71,12 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
     'if (committed > commits.toldUpTo)',
     'if (false)',
   ),
+  mutant(
+    'a known row outlasts a range delete that was told',
+    KNOWN_ROWS,
+    '&& !deleted.mayCover(key, until)',
+    '',
+  ),
   mutant('a known row does not expire', KNOWN_ROWS, 'if (mayExpire(family) &&', 'if (false &&'),
   mutant(
     'nothing was merged into a new file of Current',

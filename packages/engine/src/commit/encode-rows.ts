@@ -24,8 +24,8 @@ const BYTES_PER_LOOK = 256 * 1024;
 export interface EncodedRows {
   readonly place: RowPlace;
   readonly bytes: Uint8Array;
-  /** What is in it, if that is wanted and no range delete is. */
-  readonly rows: ReducedRows | undefined;
+  /** What is in it, if that is wanted. */
+  readonly held: RowSet | undefined;
   /** Returns the entry of the file under an object id; its timestamps come with the commit. */
   entry(id: string): FileEntry;
 }
@@ -106,7 +106,7 @@ export class RowEncoder {
     return {
       place: { shard, family },
       bytes: await inOnePiece(writer.take(), this.#clock),
-      rows: rangeDeletes.length === 0 && this.#areWanted(rows) ? rows : undefined,
+      held: this.#areWanted(rows) ? set : undefined,
       entry: (id) => fileEntryOf(summary, { id, ...tree }),
     };
   }

@@ -16,7 +16,7 @@ const ROWS_PER_STEP = 32;
 /** Tells of a file of the commit that has led to `states`, if its rows were held. */
 export function* tellReaders(
   { keeper, known }: { readonly keeper: ViewKeeper; readonly known: KnownRows },
-  { place: { shard, family }, rows }: EncodedRows,
+  { place: { shard, family }, held }: EncodedRows,
   timestamp: number,
   states: readonly ShardState[],
 ): Steps<void> {
@@ -24,8 +24,10 @@ export function* tellReaders(
   const after = states.find(({ head }) => head.shard === shard);
   if (before === undefined || after === undefined || before.head.version >= after.head.version) return;
   const files = before.files.get(family.record.number);
-  if (files === undefined || rows === undefined) return;
+  if (files === undefined || held === undefined) return;
+  const { rows, rangeDeletes } = held;
   known.lineages.noteCommit(files, timestamp);
+  known.lineages.commitsOf(files).deleted.add(rangeDeletes, timestamp);
   for (let row = 0; row < rows.order.length; row += ROWS_PER_STEP) {
     yield;
     if (stateOfShard(keeper.view, shard)?.head.version !== before.head.version) return;

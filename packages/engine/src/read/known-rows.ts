@@ -11,7 +11,8 @@
  * Invariants:
  * - What is known is what a lookup would find. A row says which version is the newest; whether that has expired is asked by each read.
  *   Logs are left out: they drop rows by the file.
- * - A row that is {@link FOLLOWED} goes or is replaced when we are told of a commit on its key.
+ * - A row that is {@link FOLLOWED} goes or is replaced when we are told of a commit on its key. Range deletes, which find no rows by
+ *   their hashes, are asked for by each read.
  */
 import { EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
 import type { MissCurve, RowCache, RowCacheStats } from '@clortho/block-cache';
@@ -250,7 +251,8 @@ export class KnownRows implements RowShareholder {
   /** Tells whether nothing was committed on a key since the row that `rows` show was the truth. So many files of delta have no row of it. */
   #isStillNewest(rows: RowCache, files: FamilyFiles, key: Uint8Array, hash: Hash64, passed: number): boolean {
     const { mark, until } = rows;
-    if (mark === FOLLOWED && until >= this.lineages.commitsOf(files).toldFrom) return true;
+    const { toldFrom, deleted } = this.lineages.commitsOf(files);
+    if (mark === FOLLOWED && until >= toldFrom && !deleted.mayCover(key, until)) return true;
     if (until < this.lineages.mergedUpTo(files, key)) return false;
     let mayBeDeleted = false;
     for (let at = 0; at < files.delta.length; at += 1) {
@@ -278,8 +280,8 @@ export class KnownRows implements RowShareholder {
   #versionOf(files: FamilyFiles, key: Uint8Array, since: number, until: number): number {
     const mergedUpTo = this.lineages.mergedUpTo(files, key);
     if (until < mergedUpTo) return -until;
-    const { toldFrom } = this.lineages.commitsOf(files);
-    return Math.min(toldFrom, mergedUpTo) + (since > toldFrom ? 0 : since);
+    const { toldFrom, deleted } = this.lineages.commitsOf(files);
+    return Math.min(Math.max(toldFrom, deleted.upTo(key)), mergedUpTo) + (since > toldFrom ? 0 : since);
   }
 
   /** Notes that a key is not known, and tells whether it was not before, lately. */

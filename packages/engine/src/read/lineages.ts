@@ -16,6 +16,7 @@ import { compareBounds } from '@clortho/compaction';
 import { type Edit, type FamilyFiles, type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
 import { editsSince, type StoreView } from '../view/store-view.ts';
+import { DeletedRanges } from './deleted-ranges.ts';
 import { fencesOf } from './fences.ts';
 
 /** The commits on a family's part of a shard, along all states of its files. */
@@ -26,6 +27,8 @@ export interface Commits {
   toldUpTo: number;
   /** We know of none above this, not even of one that is being told. */
   last: number;
+  /** Of those that we were told of. */
+  readonly deleted: DeletedRanges;
 }
 
 /** What led to one state of a family's files. */
@@ -39,7 +42,7 @@ interface Lineage {
 
 /** Of files that no view of this process has had. */
 const UNKNOWN: Lineage = {
-  commits: { toldFrom: NEVER, toldUpTo: NEVER, last: NEVER },
+  commits: commitsAbove(NEVER),
   mergedUpTo: NEVER,
   byFile: [],
 };
@@ -129,9 +132,13 @@ interface Change {
   readonly merged: number;
 }
 
+function commitsAbove(timestamp: number): Commits {
+  return { toldFrom: timestamp, toldUpTo: timestamp, last: timestamp, deleted: new DeletedRanges() };
+}
+
 function begun({ current }: FamilyFiles, upper: number): Lineage {
   return {
-    commits: { toldFrom: upper, toldUpTo: upper, last: upper },
+    commits: commitsAbove(upper),
     mergedUpTo: upper,
     byFile: current.map(() => upper),
   };
