@@ -1,4 +1,5 @@
 /** Point reads that are answered by what is known of rows read before: always what a lookup would find. */
+import { type Clock, systemClock } from '@clortho/base';
 import type { Edit, FileEntry, Tier } from '@clortho/manifest';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -140,6 +141,36 @@ describe('what is known of rows', () => {
     await store.compact();
     expect(await hitsWhile(store, () => store.getMany(keys))).toBe(3);
     expect((await store.getMany(keys)).map(text)).toEqual(['old', undefined, 'after', 'old']);
+  });
+
+  it('outlasts a commit that a refresh finds before its swap is answered', async () => {
+    const backends = newBackends();
+    let gate: Gate | undefined;
+    const registers = hookedRegisters(
+      backends.registers,
+      (call, _, when) => call === 'swap' && when === 'after' && gate?.wait(),
+    );
+    // However slow the machine is, the answer comes in time.
+    const sleep: Clock['sleep'] = (ms, ...rest) => systemClock.sleep(gate && ms > 0 ? 1e6 : ms, ...rest);
+    await using store = await open('memory:', {
+      ...quiet,
+      ...backends,
+      registers,
+      clock: { ...systemClock, sleep },
+    });
+    await store.put('k', 'v', { timestamp: 1 });
+    await store.get('k');
+    gate = newGate();
+    const written = store.put('other', 'x', { timestamp: 2 });
+    await gate.reached;
+    const read = store.get('other', { atLeast: 'latest' });
+    for (let turn = 0; turn < 20; turn += 1) await new Promise(setImmediate);
+    gate.open();
+    gate = undefined;
+    expect(text(await read)).toBe('x');
+    await written;
+    await store.compact();
+    expect(await hitsWhile(store, () => store.get('k'))).toBe(1);
   });
 
   it('is not trusted while a range delete of another handle has not been read', async () => {

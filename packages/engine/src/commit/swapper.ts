@@ -125,6 +125,7 @@ export class Swapper {
     if (this.#abandoned.aborted) throw notCommitted();
     const states = prepared.map(({ next }) => next);
     this.#inSwap = group;
+    keeper.ownCommit.begin(token);
     try {
       if ((await swapHeads(manifest, prepared)) === 'lost') return undefined;
       // This may take turns of the event loop, in which nobody must be told that nothing was committed.
@@ -138,6 +139,7 @@ export class Swapper {
           if (pace.isDue()) await pace.pause();
     } finally {
       this.#inSwap = [];
+      keeper.ownCommit.end();
     }
     keeper.publish(states);
     for (const { entry } of uploads) this.#committedBytes += entry.bytes;

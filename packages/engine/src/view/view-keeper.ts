@@ -30,6 +30,7 @@ import type { Register } from '@clortho/registers';
 import type { CommitToken } from '../api.ts';
 import { SharedRounds } from '../shared-rounds.ts';
 import { OldHeads } from './old-heads.ts';
+import { OwnCommit } from './own-commit.ts';
 import { outrun, RESTARTS_MAX } from './restarts.ts';
 import { joinStates, type StoreView, stateOfShard } from './store-view.ts';
 
@@ -52,6 +53,8 @@ export type ViewListener = (before: StoreView, after: StoreView) => void;
 
 /** Keeps the view; see the module. */
 export class ViewKeeper {
+  /** Whoever commits says when. */
+  readonly ownCommit: OwnCommit = new OwnCommit();
   readonly #context: ManifestContext;
   readonly #store: string;
   readonly #listeners = new Set<ViewListener>();
@@ -181,6 +184,7 @@ export class ViewKeeper {
       if (error instanceof WentBack) this.#wentBack = error;
       throw error;
     });
+    if (this.ownCommit.isIn(newest)) await this.ownCommit.letPass(this.#context.clock);
     this.#readAtMs = beganMs;
     this.#oldHeads.noteRefresh(beganMicros);
     // Only refreshes move the map, and one at a time: this map is the newer one.
