@@ -26,8 +26,8 @@ export const NO_FRAGMENT = -1;
 /** Stands for "no range delete": below every timestamp. */
 export const NO_RANGE_DELETE: number = Number.NEGATIVE_INFINITY;
 
-/** So many fragments are gone through at once, in a millisecond or so. */
-const COVER_FRAGMENTS_MAX = 4096;
+/** So many steps of a cover are taken at once, in a millisecond or two. */
+const COVER_STEPS_MAX = 4096;
 
 /** What versions are judged by. Only an index promises that a fragment is still good after another key was located. */
 export type RangeDeletes = Pick<
@@ -159,14 +159,24 @@ export class RangeDeleteIndex {
     let timestamp = this.newestAt(first, asOf);
     if (timestamp <= after) return undefined;
     let last = first;
-    for (let next = first + direction; Math.abs(next - first) < COVER_FRAGMENTS_MAX; next += direction) {
+    for (let steps = 1; steps < COVER_STEPS_MAX; steps += 1) {
+      const next = last + direction;
       const newest = next >= 0 && next + 1 < this.bounds.length ? this.newestAt(next, asOf) : after;
       if (newest <= after) break;
       timestamp = Math.min(timestamp, newest);
-      last = next;
+      last = this.#reachOf(next, newest, direction);
     }
     const start = this.bounds[Math.min(first, last)] as Uint8Array;
     return { start, end: this.bounds[Math.max(first, last) + 1] as Uint8Array, timestamp };
+  }
+
+  /** Returns the last fragment, in a direction, under the node by which a range delete of `timestamp` covers a fragment. */
+  #reachOf(fragment: number, timestamp: number, direction: 1 | -1): number {
+    const leaves = this.nodes.length / 2;
+    let node = fragment + leaves;
+    let width = 1;
+    for (; node > 1 && !has(this.nodes[node], timestamp); node >>= 1) width *= 2;
+    return node * width - leaves + (direction === 1 ? width - 1 : 0);
   }
 }
 
@@ -204,6 +214,12 @@ function lastAtOrBelow(
     else high = middle;
   }
   return low - 1;
+}
+
+function has(timestamps: readonly number[] | undefined, timestamp: number): boolean {
+  if (timestamps === undefined) return false;
+  const above = firstAbove(timestamps, timestamp);
+  return above > 0 && timestamps[above - 1] === timestamp;
 }
 
 /** Returns the index of the first timestamp above `value`. */

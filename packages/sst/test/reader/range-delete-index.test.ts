@@ -86,6 +86,18 @@ describe('RangeDeleteIndex', () => {
     );
   });
 
+  it('covers all that a queue has trimmed in one go, however often it has', () => {
+    const keyOf = (number: number): Uint8Array => Uint8Array.of(number >> 8, number);
+    const trims = Array.from({ length: 10_000 }, (_, at) => ({
+      start: keyOf(0),
+      end: keyOf(at + 1),
+      timestamp: at + 1,
+    }));
+    const index = RangeDeleteIndex.of(trims);
+    expect(index?.coverFrom(keyOf(0), 1, 0, 9000)).toEqual(trims[8999]);
+    expect(index?.coverFrom(keyOf(8999), -1, 0, 9000)).toEqual(trims[8999]);
+  });
+
   it('answers an ascending scan as it answers single look-ups', () => {
     const ranges = Array.from({ length: 50 }, (_, index) => ({
       start: Uint8Array.of(index),
