@@ -30,7 +30,7 @@ import { checkOrder } from '../input/range.ts';
 import type { TimeMode } from '../options.ts';
 import { type NewerViews, RESTARTS_MAX, viewAfter } from '../view/restarts.ts';
 import type { ScannedViews } from '../view/scanned-views.ts';
-import { positionsOf, type StoreView, shardInterval } from '../view/store-view.ts';
+import { positionsOf, positionsWithin, type StoreView, shardInterval } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
 import { GatheredRows } from './gathered-rows.ts';
 import type { KnownFolds } from './known-folds.ts';
@@ -341,7 +341,11 @@ export class RangeScan {
 
   /** Enters the next shard that has keys of the range; `undefined` after the last one. */
   #enterShard(): ShardScan | undefined {
-    for (; this.#done < this.#view.shards.length; this.#done += 1) {
+    const [low, high] = positionsWithin(this.#view, this.#rest);
+    // From a position to its place in the scan is the same way as back.
+    const [one, other] = [this.#positionAt(low), this.#positionAt(high)];
+    this.#done = Math.max(this.#done, Math.min(one, other));
+    for (; this.#done <= Math.max(one, other); this.#done += 1) {
       const position = this.#positionAt(this.#done);
       const interval = intersectIntervals(this.#rest, shardInterval(this.#view, position));
       if (isEmptyInterval(interval)) continue;

@@ -44,7 +44,7 @@ export function shardInterval({ map }: Pick<StoreView, 'map'>, position: number)
 }
 
 /** Returns the positions of the first and of the last shard that have keys of an interval; of an empty one, where it starts. */
-function positionsWithin(
+export function positionsWithin(
   { map }: Pick<StoreView, 'map'>,
   { start, end }: KeyInterval,
 ): readonly [first: number, last: number] {
