@@ -222,6 +222,28 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     await store.close();
   });
 
+  it('are few both for a consumer and for a reader that is behind it', async () => {
+    await using store = await newStore();
+    const { timestamp: asOf } = await store.write(dels(0, ROWS - 20));
+    await store.write(dels(ROWS - 20, 10));
+    const both = async (): Promise<number[]> => [
+      await blocksUpTo(store, ROWS - 10),
+      await blocksUpTo(store, ROWS - 20, { asOf }),
+    ];
+    await both();
+    expect(Math.max(...(await both()))).toBeLessThanOrEqual(10);
+  });
+
+  it('are few for each row that a consumer has left behind', async () => {
+    await using store = await newStore({ tuning: { threads: 0, blockBytes: 1024 } });
+    await store.write(dels(0, ROWS).filter((_, place) => place % 2000 !== 1000));
+    const hits = async (): Promise<number> => (await store.stats()).blockCache.hits;
+    for (let scan = 0; scan < 2; scan += 1) await rowsOf(store.scan({ reverse }));
+    const before = await hits();
+    expect(await rowsOf(store.scan({ reverse }))).toHaveLength(10);
+    expect((await hits()) - before).toBeLessThanOrEqual(10 * 8);
+  });
+
   it('are few the second time that nothing is found, and what is written there later is', async () => {
     const store = await newStore();
     await store.write(dels(0, ROWS));

@@ -6,7 +6,7 @@
  *
  * To jump is to seek again in all files, to let go of what was read ahead, and to read ahead from one block on. That costs the more, the
  * further a scan has come. So it looks for a gap only once it has walked as far through hidden rows as it had come before, and jumps only
- * over several times as much.
+ * over several times as much. Hidden rows before its last row do not count while it has had all of them from memory: it reads nothing ahead.
  */
 import { EMPTY_BYTES, intersectIntervals, isEmptyInterval, keyInterval, keySuccessor } from '@clortho/base';
 import type { VersionGroup, VersionRules } from '@clortho/compaction';
@@ -32,11 +32,12 @@ export class HiddenKeys {
   #firstBytes: Uint8Array | undefined;
   #firstStart = 0;
   #firstEnd = 0;
-  /** The bytes of all hidden rows that the scan went through, and at how many it looks next. */
+  /** The bytes of the hidden rows that count, and at how many it looks next. */
   #walked = 0;
   #lookAt = 0;
   /** Whether they are so many that it has looked. */
   #areMany = false;
+  #hasLoaded = false;
 
   /** There are none yet. */
   constructor(gaps: KnownGaps, range: ShardRange) {
@@ -58,6 +59,7 @@ export class HiddenKeys {
       this.#firstBytes = group.keyBytes;
       this.#firstStart = group.keyStart;
       this.#firstEnd = group.keyEnd;
+      if (!this.#hasLoaded) this.#walked = 0;
       this.#lookLater(shownBytes);
     }
     this.#walked += group.bytesPassed;
@@ -73,6 +75,11 @@ export class HiddenKeys {
     if (gap.floor <= floor || isEmptyInterval(ahead)) return undefined;
     // Within its first block, a scan has nothing to lose.
     return this.#saves(ahead, floor, SAVED_TIMES_MIN * (come - this.#gaps.blockBytes)) ? ahead : undefined;
+  }
+
+  /** Hears that memory did not have what comes next. */
+  noteLoad(): void {
+    this.#hasLoaded = true;
   }
 
   /** They end at the key of a group, which has a row. */

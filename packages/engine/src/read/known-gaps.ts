@@ -8,7 +8,8 @@
  *     current  [a ───────────────────────── z]
  *
  * Invariants:
- * - Gaps of a family share no key; the last to be noted has it, unless that is of the past, and the other of a later time.
+ * - A family has two layers, in each of which gaps share no key: the last to be noted has it. One of the past that meets a later one goes
+ *   into the second, so that a consumer and whoever reads behind it do not undo each other's.
  * - A family with operands and a time to live has none: a value that has expired by now may yet be what an operand was applied to.
  * - Nor has a log with limits: its rows go without a commit, and are still there for whoever reads an older view of the same time.
  */
@@ -26,7 +27,8 @@ export interface Gap extends KeyInterval {
 }
 
 interface NotedGap extends Gap {
-  readonly family: number;
+  /** Twice the number of its family, or one more. */
+  readonly layer: number;
   /** Rows of it had expired by then, and not necessarily before. */
   readonly expiryAt: number;
 }
@@ -37,7 +39,7 @@ export class KnownGaps {
   readonly blockBytes: number;
   readonly #bytesMax: number;
   #bytes = 0;
-  /** By family and key. */
+  /** By layer and key. */
   readonly #sorted: NotedGap[] = [];
   /** The same, the one that was noted first at the beginning. */
   readonly #aged = new Set<NotedGap>();
@@ -50,39 +52,52 @@ export class KnownGaps {
 
   /** Returns the gap that holds a key, if a read at `time` may rely on it. */
   find({ record }: Family, time: ReadTime, key: Uint8Array): Gap | undefined {
-    const gap = this.#sorted[this.#firstReaching(record.number, key)];
-    if (gap?.family !== record.number || compareBytes(key, gap.start) < 0) return undefined;
-    return gap.floor <= time.asOf && gap.expiryAt <= time.expiryAt ? gap : undefined;
+    return this.#findIn(2 * record.number, time, key) ?? this.#findIn(2 * record.number + 1, time, key);
   }
 
   /** Notes that a read at `time` found no row in an interval of one shard, which is not empty. Its bounds are copied. */
-  note({ record }: Family, time: ReadTime, { start, end }: KeyInterval): void {
+  note({ record }: Family, time: ReadTime, keys: KeyInterval): void {
     if (
       (record.merge !== undefined && record.ttlMs !== 0) ||
       record.retainMs !== 0 ||
       record.retainBytes !== 0
     )
       return;
-    const family = record.number;
-    const first = this.#firstReaching(family, start);
+    const layer = 2 * record.number;
+    const isBehind = !time.latest && this.#meeting(layer, keys).some(({ floor }) => floor > time.asOf);
+    this.#noteIn(isBehind ? layer + 1 : layer, time, keys);
+  }
+
+  #findIn(layer: number, time: ReadTime, key: Uint8Array): Gap | undefined {
+    const gap = this.#sorted[this.#firstReaching(layer, key)];
+    if (gap?.layer !== layer || compareBytes(key, gap.start) < 0) return undefined;
+    return gap.floor <= time.asOf && gap.expiryAt <= time.expiryAt ? gap : undefined;
+  }
+
+  #meeting(layer: number, { start, end }: KeyInterval): NotedGap[] {
+    const first = this.#firstReaching(layer, start);
     const met: NotedGap[] = [];
-    for (let gap = this.#sorted[first]; gap?.family === family; gap = this.#sorted[first + met.length]) {
+    for (let gap = this.#sorted[first]; gap?.layer === layer; gap = this.#sorted[first + met.length]) {
       if (!isBelowUpper({ upper: end }, gap.start)) break;
-      if (gap.floor > time.asOf && !time.latest) return;
       met.push(gap);
     }
-    const { asOf: floor, expiryAt } = time;
-    const noted: NotedGap = { family, start: copyBytes(start), end: end && copyBytes(end), floor, expiryAt };
+    return met;
+  }
+
+  #noteIn(layer: number, { asOf: floor, expiryAt }: ReadTime, keys: KeyInterval): void {
+    const { start, end } = keys;
+    const met = this.#meeting(layer, keys);
+    const noted: NotedGap = { layer, start: copyBytes(start), end: end && copyBytes(end), floor, expiryAt };
     const [below, above] = [met[0], met.at(-1)];
     const gaps = [noted];
     if (below !== undefined && compareBytes(below.start, start) < 0)
       gaps.unshift({ ...below, end: noted.start });
     if (above !== undefined && noted.end !== undefined && isBelowUpper({ upper: above.end }, noted.end))
       gaps.push({ ...above, start: noted.end });
-    this.#replace(first, met.length, gaps);
+    this.#replace(this.#firstReaching(layer, start), met.length, gaps);
     for (const oldest of this.#aged) {
       if (this.#bytes <= this.#bytesMax) break;
-      this.#replace(this.#firstReaching(oldest.family, oldest.start), 1, []);
+      this.#replace(this.#firstReaching(oldest.layer, oldest.start), 1, []);
     }
   }
 
@@ -97,14 +112,14 @@ export class KnownGaps {
     }
   }
 
-  /** Returns the place of the first gap of a family that ends above a key; without one, where it would be. */
-  #firstReaching(family: number, key: Uint8Array): number {
+  /** Returns the place of the first gap of a layer that ends above a key; without one, where it would be. */
+  #firstReaching(layer: number, key: Uint8Array): number {
     let low = 0;
     let high = this.#sorted.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       const gap = this.#sorted[middle] as NotedGap;
-      if (gap.family === family ? isBelowUpper({ upper: gap.end }, key) : gap.family > family) high = middle;
+      if (gap.layer === layer ? isBelowUpper({ upper: gap.end }, key) : gap.layer > layer) high = middle;
       else low = middle + 1;
     }
     return low;

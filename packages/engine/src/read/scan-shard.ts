@@ -183,6 +183,7 @@ export class ShardScan {
   async #loadRows(rowsLeft: number, signal: AbortSignal | undefined): Promise<void> {
     const leg = this.#leg;
     if (leg.step !== BLOCKED) return;
+    this.#hiddenKeys?.noteLoad();
     leg.sources.willLoad(leg.interval, rowsLeft, signal);
     leg.step = await leg.cursor.load(signal);
   }

@@ -14,21 +14,23 @@ const between = (start: number, end: number) => ({
   end: end > KEYS ? undefined : keyOf(end),
 });
 
-it('a key has the floor of the last gap that was noted over it, but for those of the past that met a later one', () => {
+it('a key has the floor of the last gap that was noted over it, or else of the last of the past that met a later one', () => {
   const note = fc.tuple(fc.nat(2), fc.nat(KEYS), fc.integer({ min: 1, max: KEYS }), fc.nat(9), fc.boolean());
   fc.assert(
     fc.property(fc.array(note, { maxLength: 20 }), fc.nat(9), (notes, asOf) => {
       const gaps = new KnownGaps(1e6, 0);
       const floors = [0, 1, 2].map(() => Array<number | undefined>(KEYS + 1).fill(undefined));
+      const behind = structuredClone(floors);
       for (const [family, start, count, time, latest] of notes) {
         gaps.note(familyOf(family), at(time, latest), between(start, start + count));
         const met = floors[family]?.slice(start, start + count) ?? [];
-        if (latest || met.every((floor = 0) => floor <= time))
-          floors[family]?.fill(time, start, start + count);
+        const layer = latest || met.every((floor = 0) => floor <= time) ? floors : behind;
+        layer[family]?.fill(time, start, start + count);
       }
       for (const [family, row] of floors.entries()) {
         const found = row.map((_, key) => gaps.find(familyOf(family), at(asOf), keyOf(key))?.floor);
-        expect(found).toEqual(row.map((floor) => ((floor ?? 0) <= asOf ? floor : undefined)));
+        const isOfUse = (floor?: number): boolean => floor !== undefined && floor <= asOf;
+        expect(found).toEqual(row.map((floor, key) => [floor, behind[family]?.[key]].find(isOfUse)));
       }
     }),
     { numRuns: 2000 },
