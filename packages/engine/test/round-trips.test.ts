@@ -241,6 +241,17 @@ it.each([false, true])(
   },
 );
 
+it('the newest version of a history takes few of the others', async () => {
+  const { newReader, writer, counters } = await aged({}, 200, (commit) => [
+    { type: 'put', key: 'k', value: noise(commit, 4000), family: 'f' },
+  ]);
+  await writer.compact();
+  const { reader } = await newReader();
+  const before = counters.bytesGot;
+  for await (const _ of reader.history('k')) break;
+  expect(counters.bytesGot - before).toBeLessThan(40 * 4000);
+});
+
 describe.each([false, true])('a scan with a limit: reverse=%s', (reverse) => {
   const [RUNS, ROWS] = [20, 2000];
   const interleaved = () => aged(LOG, RUNS, (commit) => puts(from(commit, ROWS, RUNS)));
@@ -297,6 +308,22 @@ describe.each([false, true])('a scan with a limit: reverse=%s', (reverse) => {
     const { reader, rounds } = await newReader();
     await rowsOf(reader.scan({ gte: keyOf(5), reverse, limit: 500 }));
     expect(rounds.length).toBeGreaterThan(5);
+  });
+
+  it('is not held up by operands and range deletes in files of other keys', async () => {
+    const { newReader, writer } = await aged({ merge: 'append' }, 1, () => puts(from(0, ROWS)));
+    await writer.write(
+      [
+        { type: 'merge', key: 'a', value: 'v', family: 'f' },
+        { type: 'deleteRange', start: 'b', end: 'c', family: 'f' },
+      ],
+      { timestamp: timeOf(1) },
+    );
+    const { reader, rounds } = await newReader();
+    expect(await rowsOf(reader.scan({ gte: keyOf(5), lt: keyOf(1995), reverse, limit: 500 }))).toHaveLength(
+      500,
+    );
+    expect(rounds).toHaveLength(2);
   });
 
   it('waits about as often as without one where most rows are deleted', async () => {

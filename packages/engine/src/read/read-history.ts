@@ -26,6 +26,8 @@ import { loadRangeDeletes } from './range-deletes.ts';
 /** A page has about so many bytes of values, or so many versions. */
 const PAGE_BYTES = 1024 * 1024;
 const PAGE_VERSIONS = 1024;
+/** Many want only the newest: the first page has so many, and each has so many times those of the last. */
+const PAGE_GROWTH = 4;
 /** Files beyond so many are opened in turns. */
 const AT_ONCE_MAX = 32;
 
@@ -121,6 +123,7 @@ async function* pagesOf(
   const group = new VersionGroup();
   let { to, versions } = span;
   let bytes = 0;
+  let pageVersions = PAGE_GROWTH;
   for (let step = cursor.seek(key, to - 1); ; step = cursor.next()) {
     while (step === BLOCKED) step = await cursor.load(signal);
     if (step !== ROW) break;
@@ -136,7 +139,7 @@ async function* pagesOf(
     const { timestamp, kind } = cursor;
     if (kind === MERGE) continue;
     if (timestamp < oldestOf(span)) break;
-    if (timestamp < from || (bytes < PAGE_BYTES && group.length < PAGE_VERSIONS)) continue;
+    if (timestamp < from || (bytes < PAGE_BYTES && group.length < pageVersions)) continue;
     const page = historyOf(group, timestamp + 1, to, rules, horizon).filter(
       (entry) => entry.timestamp > timestamp,
     );
@@ -144,6 +147,7 @@ async function* pagesOf(
     yield page;
     to = timestamp + 1;
     bytes = 0;
+    pageVersions = Math.min(PAGE_GROWTH * pageVersions, PAGE_VERSIONS);
     group.begin(cursor);
     group.push(cursor);
   }

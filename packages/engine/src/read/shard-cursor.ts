@@ -100,7 +100,10 @@ export class ShardRange implements FileCursors {
   /** Whether a limit says anything of how many rows are read: not where they are pruned, folded, or deleted by the range. */
   get showsMost(): boolean {
     const { delta } = this.target.files;
-    return this.pruning === undefined && delta.every((file) => file.merges + file.rangeDeletes === 0);
+    return (
+      this.pruning === undefined &&
+      delta.every((file) => file.merges + file.rangeDeletes === 0 || !overlaps(file, this.interval))
+    );
   }
 
   /** Returns a cursor over what the scan needs of a file. */
@@ -259,7 +262,7 @@ export function wantedOf(
   time: ReadTime,
   floor: number,
 ): readonly FileEntry[] {
-  if (files.length === 0) return files;
+  if (files.length === 0 || floor >= time.asOf) return NO_FILES;
   return files.filter((file) => file.rows > 0 && file.maxTimestamp > floor && isWanted(file, interval, time));
 }
 
