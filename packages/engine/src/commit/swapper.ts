@@ -50,6 +50,7 @@ export class Swapper {
   constructor(context: SwapperContext, abandoned: AbortSignal) {
     this.#context = context;
     this.#abandoned = abandoned;
+    abandoned.addEventListener('abort', () => context.keeper.ownCommit.end(), { once: true });
   }
 
   /** The group whose swap was sent and is not published yet, if there is one. */

@@ -31,6 +31,7 @@ export class DeletedRanges {
     this.#newest = Math.max(this.#newest, timestamp);
     if (ranges.length > RANGES_MAX) this.#cover((ranges[0] as Range).start, (ranges.at(-1) as Range).end);
     else for (const { start, end } of ranges) this.#cover(start, end);
+    if (this.#bounds.length > BOUNDS_MAX) this.#coarsen();
   }
 
   /** Returns a timestamp above which no range delete covers a key. */
@@ -47,10 +48,6 @@ export class DeletedRanges {
     const first = this.#cutAt(start);
     const count = this.#cutAt(end) - first;
     this.#join(first, count, this.#newest);
-    while (this.#bounds.length > BOUNDS_MAX) {
-      const piece = this.#narrowestPair();
-      this.#join(piece, 2, Math.max(...this.#timestamps.slice(piece, piece + 2)));
-    }
   }
 
   /** Returns the piece that begins at a key from now on. */
@@ -67,15 +64,21 @@ export class DeletedRanges {
     this.#timestamps.splice(first, count, timestamp);
   }
 
-  /** Returns the first of the two neighbours whose keys all share the longest prefix. */
-  #narrowestPair(): number {
+  #coarsen(): void {
     const bounds = this.#bounds;
-    let [narrowest, longest] = [1, 0];
-    for (let piece = 1; piece + 1 < bounds.length; piece += 1) {
-      const shared = sharedPrefixLength(bounds[piece - 1] as Uint8Array, bounds[piece + 1] as Uint8Array);
-      if (shared > longest) [narrowest, longest] = [piece, shared];
+    // For each piece, how long a prefix all of its keys share. The outermost have no other end, and stay.
+    const shared = bounds.map((bound, at) =>
+      at === 0 ? -1 : sharedPrefixLength(bounds[at - 1] as Uint8Array, bound),
+    );
+    while (bounds.length > BOUNDS_MAX) {
+      let [narrowest, longest] = [1, 0];
+      for (let piece = 1; piece + 1 < bounds.length; piece += 1) {
+        const together = Math.min(shared[piece] as number, shared[piece + 1] as number);
+        if (together > longest) [narrowest, longest] = [piece, together];
+      }
+      shared.splice(narrowest, 2, longest);
+      this.#join(narrowest, 2, Math.max(...this.#timestamps.slice(narrowest, narrowest + 2)));
     }
-    return narrowest;
   }
 
   #pieceOf(key: Uint8Array): number {

@@ -22,7 +22,7 @@ export class OwnCommit {
     this.#token = token;
   }
 
-  /** … and that it has failed, or is published without another `await`. */
+  /** … and that it has failed, is given up, or is published without another `await`. */
   end(): void {
     this.#token = undefined;
     this.#onEnd?.();
