@@ -264,16 +264,17 @@ describe('the event loop turns beside', () => {
 
   it('a scan for one row behind many that were deleted', async () => {
     const store = await newStore();
-    const { timestamp: asOf } = await store.write(
+    await store.write(
       Array.from({ length: 20_000 }, (_, row) =>
         row === 19_999 ? [] : [{ type: 'del' as const, key: keyOf(row) }],
       ).flat(),
     );
     // A gap that is known of a later time is of no use to them: each goes through all keys.
-    await store.put(keyOf(19_999), 'later');
+    const times: number[] = [];
+    while (times.length < 21) times.unshift((await store.put(keyOf(19_999), 'later')).timestamp);
     await count(store.scan());
     const counter = countTurns();
-    for (let scans = 0; scans < 20; scans += 1) expect(await count(store.scan({ limit: 1, asOf }))).toBe(1);
+    for (const asOf of times.slice(1)) expect(await count(store.scan({ limit: 1, asOf }))).toBe(1);
     counter.stop();
     expect(counter.turns).toBeGreaterThan(20);
     await store.close();

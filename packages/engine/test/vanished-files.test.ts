@@ -435,9 +435,11 @@ it('a scan that memory answers lets the event loop turn', async () => {
   const { timestamp } = await store.write(
     Array.from({ length: 20_000 }, (_, number) => ({ type: 'del', key: keyOf(number) })),
   );
+  const later = await store.del(keyOf(0));
   await store.del(keyOf(0));
   expect(await rowsOf(store.scan())).toEqual([]);
-  for (const reverse of [false, true]) expect(await turnsOfScan(reverse, timestamp)).toBeGreaterThan(5);
+  expect(await turnsOfScan(false, later.timestamp)).toBeGreaterThan(5);
+  expect(await turnsOfScan(true, timestamp)).toBeGreaterThan(5);
   await store.close();
 });
 

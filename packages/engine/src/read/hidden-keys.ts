@@ -6,7 +6,7 @@
  *
  * To jump is to seek again in all files, to let go of what was read ahead, and to read ahead from one block on. That costs the more, the
  * further a scan has come. So it looks for a gap only once it has walked as far through hidden rows as it had come before, and jumps only
- * over several times as much. Hidden rows before its last row do not count while it has had all of them from memory: it reads nothing ahead.
+ * over several times as much. One that has had all from memory reads nothing ahead: after a long stretch, it counts hidden rows anew.
  */
 import { EMPTY_BYTES, intersectIntervals, isEmptyInterval, keyInterval, keySuccessor } from '@clortho/base';
 import type { VersionGroup, VersionRules } from '@clortho/compaction';
@@ -17,6 +17,8 @@ import { type ShardRange, wantedOf } from './shard-cursor.ts';
 
 /** To walk through this part of a block takes as long as to seek. */
 const WALKED_BLOCKS_MIN = 1 / 8;
+/** To walk through so many keys takes about as long as to seek in all runs, however small or large their rows are. */
+const LONG_STRETCH_KEYS = 24;
 /** A scan that has come further than this reads no more ahead. */
 const COME_BYTES_MAX = 1024 * 1024;
 /** To read so many times that from S3 takes as long as the requests in which it has grown. */
@@ -32,6 +34,8 @@ export class HiddenKeys {
   #firstBytes: Uint8Array | undefined;
   #firstStart = 0;
   #firstEnd = 0;
+  /** How many of them it has walked through. */
+  #count = 0;
   /** The bytes of the hidden rows that count, and at how many it looks next. */
   #walked = 0;
   #lookAt = 0;
@@ -59,9 +63,11 @@ export class HiddenKeys {
       this.#firstBytes = group.keyBytes;
       this.#firstStart = group.keyStart;
       this.#firstEnd = group.keyEnd;
-      if (!this.#hasLoaded) this.#walked = 0;
+      if (!this.#hasLoaded && this.#count >= LONG_STRETCH_KEYS) this.#walked = 0;
+      this.#count = 0;
       this.#lookLater(shownBytes);
     }
+    this.#count += 1;
     this.#walked += group.bytesPassed;
     if (this.#walked < this.#lookAt) return undefined;
     const come = this.#lookLater(shownBytes);
@@ -119,7 +125,7 @@ export class HiddenKeys {
     let left = bytesMin;
     for (const tier of [currentWithin(files.current, gap), files.delta, files.history]) {
       for (const file of left > 0 ? wantedOf(tier, gap, time, floor) : []) {
-        if (file.maxTimestamp > gap.floor) continue;
+        if (Math.min(file.maxTimestamp, time.asOf) > gap.floor) continue;
         const { start, end } = intersectIntervals(gap, keyInterval(file.lower, file.upper));
         const { bytes } = tables.get(file)?.extentOf(start, end) ?? file;
         left -= bytes * (1 + (ROW_BYTES * file.rows) / file.bytes);

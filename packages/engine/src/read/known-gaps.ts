@@ -8,7 +8,7 @@
  *     current  [a ───────────────────────── z]
  *
  * Invariants:
- * - A family has two layers, in each of which gaps share no key: the last to be noted has it. One of the past that meets a later one goes
+ * - A family has two layers, in each of which gaps share no key: the last to be noted has it. One that meets a gap of a later time goes
  *   into the second, so that a consumer and whoever reads behind it do not undo each other's.
  * - A family with operands and a time to live has none: a value that has expired by now may yet be what an operand was applied to.
  * - Nor has a log with limits: its rows go without a commit, and are still there for whoever reads an older view of the same time.
@@ -64,7 +64,7 @@ export class KnownGaps {
     )
       return;
     const layer = 2 * record.number;
-    const isBehind = !time.latest && this.#meeting(layer, keys).some(({ floor }) => floor > time.asOf);
+    const isBehind = this.#meeting(layer, keys).some(({ floor }) => floor > time.asOf);
     this.#noteIn(isBehind ? layer + 1 : layer, time, keys);
   }
 

@@ -153,10 +153,13 @@ export class ShardScan {
 
   /** Passes a key that has no row to show, and what is known to be like it. */
   #pass(group: VersionGroup, rules: VersionRules, shownBytes: number): void {
-    if (this.#gaps === undefined) return;
-    this.#hiddenKeys ??= new HiddenKeys(this.#gaps, this.#range);
-    const gap = this.#hiddenKeys.add(group, rules, this.#leg.floor, shownBytes);
+    const gap = this.#hidden()?.add(group, rules, this.#leg.floor, shownBytes);
     if (gap !== undefined) this.#enter(gap, gap.floor);
+  }
+
+  #hidden(): HiddenKeys | undefined {
+    this.#hiddenKeys ??= this.#gaps && new HiddenKeys(this.#gaps, this.#range);
+    return this.#hiddenKeys;
   }
 
   /** Goes on behind the leg, in all files; `false` if the interval ends with it. */
@@ -183,7 +186,7 @@ export class ShardScan {
   async #loadRows(rowsLeft: number, signal: AbortSignal | undefined): Promise<void> {
     const leg = this.#leg;
     if (leg.step !== BLOCKED) return;
-    this.#hiddenKeys?.noteLoad();
+    this.#hidden()?.noteLoad();
     leg.sources.willLoad(leg.interval, rowsLeft, signal);
     leg.step = await leg.cursor.load(signal);
   }

@@ -14,7 +14,7 @@ const between = (start: number, end: number) => ({
   end: end > KEYS ? undefined : keyOf(end),
 });
 
-it('a key has the floor of the last gap that was noted over it, or else of the last of the past that met a later one', () => {
+it('a key has the floor of the last gap that was noted over it, or else of the last that met a later one', () => {
   const note = fc.tuple(fc.nat(2), fc.nat(KEYS), fc.integer({ min: 1, max: KEYS }), fc.nat(9), fc.boolean());
   fc.assert(
     fc.property(fc.array(note, { maxLength: 20 }), fc.nat(9), (notes, asOf) => {
@@ -24,7 +24,7 @@ it('a key has the floor of the last gap that was noted over it, or else of the l
       for (const [family, start, count, time, latest] of notes) {
         gaps.note(familyOf(family), at(time, latest), between(start, start + count));
         const met = floors[family]?.slice(start, start + count) ?? [];
-        const layer = latest || met.every((floor = 0) => floor <= time) ? floors : behind;
+        const layer = met.every((floor = 0) => floor <= time) ? floors : behind;
         layer[family]?.fill(time, start, start + count);
       }
       for (const [family, row] of floors.entries()) {
