@@ -282,7 +282,7 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     for (let scan = 0; scan < 2; scan += 1) await rowsOf(store.scan({ reverse }));
     const before = await hits();
     expect(await rowsOf(store.scan({ reverse }))).toHaveLength(10);
-    expect((await hits()) - before).toBeLessThanOrEqual(200);
+    expect((await hits()) - before).toBeLessThanOrEqual(80);
   });
 
   it('are few the second time that nothing is found, and what is written there later is', async () => {
