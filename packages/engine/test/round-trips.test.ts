@@ -278,6 +278,16 @@ describe.each([false, true])('a scan with a limit: reverse=%s', (reverse) => {
     expect(rounds).toEqual([1, 1]);
   });
 
+  it('takes them so in a transaction, too', async () => {
+    const { store, rounds } = await (await aged({}, 1, () => puts(from(0, ROWS)))).newReader();
+    const range = { family: 'f', gte: keyOf(5), lt: keyOf(1995), reverse, limit: 500 };
+    const { value } = await store.transact((transaction) => rowsOf(transaction.scan(range)), {
+      timestamp: timeOf(1),
+    });
+    expect(value).toHaveLength(500);
+    expect(rounds).toEqual([1, 1]);
+  });
+
   it('takes those of runs that are opened for it with their seeks, too', async () => {
     const { reader, rounds } = await (await aged(LOG, 2, (run) => puts(from(run, ROWS, 2)))).newReader();
     expect(await rowsOf(reader.scan({ reverse, limit: 500 }))).toHaveLength(500);

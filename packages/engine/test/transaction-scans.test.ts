@@ -23,6 +23,23 @@ async function pop(transaction: Transaction, reverse: boolean): Promise<string |
   return undefined;
 }
 
+it.each([false, true])('fill their limit wherever rows were deleted here: reverse=%s', async (reverse) => {
+  const numbers = Array.from({ length: 12 }, (_, number) => number);
+  await fc.assert(
+    fc.asyncProperty(fc.subarray(numbers), fc.integer({ min: 1, max: 9 }), async (deleted, limit) => {
+      await using store = await storeOf(numbers);
+      const left = numbers
+        .filter((number) => !deleted.includes(number))
+        .map((number) => `${keyOf(number)}=stored`);
+      const { value } = await store.transact((transaction) => {
+        for (const number of deleted) transaction.del(keyOf(number));
+        return rowsOf(transaction.scan({ reverse, limit }));
+      });
+      expect(value).toEqual((reverse ? left.reverse() : left).slice(0, limit));
+    }),
+  );
+});
+
 it('show what was written before them, however late they are read and whatever others have passed', async () => {
   const place = fc.nat(9);
   const call = fc.record({

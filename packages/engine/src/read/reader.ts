@@ -187,7 +187,7 @@ export class Reader {
     view: StoreView,
     family: Family,
     interval: KeyInterval,
-    options: Pick<ScanOptions, 'reverse' | 'signal'>,
+    options: Pick<ScanOptions, 'reverse' | 'limit' | 'signal'>,
   ): Scan {
     const begin = () =>
       new RangeScan(this.#context, family, { view, timestamp: undefined }, interval, options);

@@ -56,6 +56,14 @@ export class RangeRead {
     return this.#interval;
   }
 
+  /** What lies behind the last row, once there was one. */
+  get rest(): KeyInterval {
+    const { start, end } = this.#whole;
+    return this.reverse
+      ? { start, end: this.#interval.start }
+      : { start: this.#interval.end as Uint8Array, end };
+  }
+
   /** Notes the next row of the store. */
   row(key: Uint8Array, timestamp: number): void {
     const { start, end } = this.#whole;
@@ -173,10 +181,8 @@ async function validateRange(
 ): Promise<void> {
   const { digest, reverse, family, interval } = range;
   const found = new RowDigest();
-  for await (const { key, timestamp } of reader.rowsIn(view, family, interval, { reverse, signal })) {
-    found.add(key, timestamp);
-    if (found.rows > digest.rows) break;
-  }
+  const rows = reader.rowsIn(view, family, interval, { reverse, limit: digest.rows + 1, signal });
+  for await (const { key, timestamp } of rows) found.add(key, timestamp);
   if (found.equals(digest)) return;
   throw conflict(`a row of a range that was read${found.rows < digest.rows ? ' is gone' : ''}`);
 }

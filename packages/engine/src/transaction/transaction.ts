@@ -43,6 +43,8 @@ export const UNCOMMITTED: number = Number.POSITIVE_INFINITY;
  * is to read ahead from one block on again.
  */
 const COVERED_ROWS_MIN = 32;
+/** So many rows beyond a limit are asked for with it: who takes row after row away meets the last one again. */
+const SPARE_ROWS = 3;
 
 /** Reads and writes that take effect together or not at all; see {@link Store.transact}. */
 export class Transaction {
@@ -182,7 +184,7 @@ export class Transaction {
     if (left === 0) return;
     let isFirst = true;
     let hasPassedAny = false;
-    for await (const row of this.#overlaid(family, interval, own, { reverse, signal })) {
+    for await (const row of this.#overlaid(family, interval, own, { reverse, limit, signal })) {
       hasPassedAny ||= row === undefined;
       if (row === undefined) continue;
       if (isFirst && hasPassedAny) this.#writes.of(family).noteEmpty(before(row.key, interval, reverse), own);
@@ -195,23 +197,31 @@ export class Transaction {
     if (isFirst && hasPassedAny) this.#writes.of(family).noteEmpty(interval, own);
   }
 
-  /** Yields the rows of the store with the transaction's own writes in their places, and `undefined` for each key that these have deleted. */
+  /**
+   * Yields the rows of the store with the transaction's own writes in their places, and `undefined` for each key that these have deleted. As many
+   * as the limit are asked for at once; there is no telling how many more it takes if some of them were deleted here.
+   */
   async *#overlaid(
     family: Family,
     interval: KeyInterval,
     own: FamilyWrites,
-    how: { readonly reverse: boolean; readonly signal: AbortSignal | undefined },
+    how: { readonly reverse: boolean; readonly limit: number; readonly signal: AbortSignal | undefined },
   ): AsyncGenerator<ScanRow | undefined> {
-    const { reverse } = how;
+    const { reverse, signal } = how;
     const keys = own.keys(reverse);
     let next = keys.next().value;
     let read = 0;
     for (let stored = own.undeleted(interval, reverse); stored !== undefined; ) {
       let covered = 0;
-      let rest: KeyInterval | undefined;
+      let isLeft = false;
+      const limit = read === 0 && Number.isFinite(how.limit) ? how.limit + SPARE_ROWS : undefined;
       const range = new RangeRead(family, stored, reverse);
       this.#reads.addRange(range);
-      for await (const { key, value, timestamp } of this.#reader.rowsIn(this.#view, family, stored, how)) {
+      for await (const { key, value, timestamp } of this.#reader.rowsIn(this.#view, family, stored, {
+        reverse,
+        limit,
+        signal,
+      })) {
         range.row(key, timestamp);
         read += 1;
         for (; next !== undefined; next = keys.next().value) {
@@ -228,12 +238,13 @@ export class Transaction {
           timestamp: effect.kind === 'untouched' ? timestamp : UNCOMMITTED,
         };
         covered = effect === ABSENT && written === undefined ? covered + 1 : 0;
-        if (covered < Math.max(COVERED_ROWS_MIN, read - covered)) continue;
-        rest = onFrom(key, interval, reverse);
-        break;
+        isLeft =
+          read >= (limit ?? Number.POSITIVE_INFINITY) ||
+          covered >= Math.max(COVERED_ROWS_MIN, read - covered);
+        if (isLeft) break;
       }
-      if (rest === undefined) range.end();
-      stored = rest && own.undeleted(rest, reverse);
+      if (!isLeft) range.end();
+      stored = isLeft ? own.undeleted(range.rest, reverse) : undefined;
     }
     for (; next !== undefined; next = keys.next().value) yield ownRow(family, next);
   }
@@ -255,11 +266,6 @@ function ownRow(family: Family, { key, effect }: WrittenKey): ScanRow | undefine
 /** Returns the part of an interval that a scan has passed when it comes to a key. */
 function before(key: Uint8Array, { start, end }: KeyInterval, reverse: boolean): KeyInterval {
   return reverse ? { start: keySuccessor(key), end } : { start, end: key };
-}
-
-/** Returns the rest of it, the key included. */
-function onFrom(key: Uint8Array, { start, end }: KeyInterval, reverse: boolean): KeyInterval {
-  return reverse ? { start, end: keySuccessor(key) } : { start: key, end };
 }
 
 /** Tells whether own writes leave nothing of what the store has of a key. */
