@@ -2,8 +2,16 @@
 import { ClorthoError, encodeUtf8, systemClock } from '@clortho/base';
 import { type ModelOperation, type ModelRow, type ModelSnapshot, referenceModel } from '@clortho/testkit';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
-import { type OpenOptions, open, type ScanOptions, type Snapshot, type Store } from '../src/index.ts';
+import { describe, expect, it, vi } from 'vitest';
+import {
+  type MinMax,
+  type OpenOptions,
+  open,
+  type Prune,
+  type ScanOptions,
+  type Snapshot,
+  type Store,
+} from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
@@ -12,6 +20,13 @@ const START = 1_700_000_000_000_000;
 const keyOf = (number: number): Uint8Array => encodeUtf8(`key/${String(number).padStart(6, '0')}`);
 const numbers = (from: number, count: number): number[] =>
   Array.from({ length: count }, (_, at) => from + at);
+
+const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
+/** Takes the values that begin with `2`, or anything higher. */
+const prune = {
+  mayMatch: ({ first }) => first === undefined || (first as MinMax).max >= 0x32,
+  where: ({ value }: Pick<ModelRow, 'value'>) => (value[0] as number) >= 0x32,
+} satisfies Prune;
 
 describe('beside the model', () => {
   const KEYS = 40;
@@ -80,7 +95,7 @@ describe('beside the model', () => {
               throw new ClorthoError('CLORTHO_CORRUPT', 'damaged on the way');
           }),
           clock: { ...systemClock, now: () => now },
-          families: { default: { ...kind, merge: merges ? 'append' : undefined } },
+          families: { default: { ...kind, statistics, merge: merges ? 'append' : undefined } },
         });
         const family = {
           ttlMs: 'ttlMs' in kind ? TTL_MS : undefined,
@@ -124,6 +139,14 @@ describe('beside the model', () => {
                 told(model.scan('default', range, asOf)),
               );
               getsLeft = -1;
+              expect(await rowsOf(store.scan({ ...range, asOf, prune }))).toEqual(
+                told(
+                  model
+                    .scan('default', { ...range, limit: undefined }, asOf)
+                    .filter(prune.where)
+                    .slice(0, limit),
+                ),
+              );
               for (const [snapshot, state] of snapshots.slice(-1))
                 expect(await rowsOf(snapshot.scan(range))).toEqual(told(state.scan('default', range)));
             }
@@ -190,6 +213,18 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     await store.write([deleteRange(0, ROWS - 10)]);
     expect(await blocksUpTo(store, ROWS - 10)).toBeLessThanOrEqual(3);
     await store.close();
+  });
+
+  it.each([
+    ['under a range delete', [deleteRange(0, ROWS - 10)]],
+    ['where another scan has found no row', dels(0, ROWS - 10)],
+  ])('are few for one that prunes, %s', async (_, deletes) => {
+    await using store = await newStore({ families: { default: { statistics } } });
+    await store.write(deletes);
+    await blocksUpTo(store, ROWS - 10);
+    const onEnd = vi.fn<NonNullable<Prune['onEnd']>>();
+    await blocksUpTo(store, ROWS - 10, { prune: { ...prune, onEnd } });
+    expect(onEnd.mock.lastCall?.[0].blocksRead).toBeLessThanOrEqual(4);
   });
 
   it('are few under many that touch each other, and in the past only those of its time count', async () => {
@@ -321,7 +356,10 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
   });
 
   /** Returns the GETs, and their part of all bytes, of a scan of large rows that is cold, and finds one row after so many that are deleted. */
-  async function costOf(deleted: number): Promise<{ readonly gets: number; readonly part: number }> {
+  async function costOf(
+    deleted: number,
+    how: ScanOptions = {},
+  ): Promise<{ readonly gets: number; readonly part: number }> {
     const rows = 24_000;
     const options: OpenOptions = { ...newBackends(), compaction: 'manual', tuning: { threads: 0 } };
     const writer = await open('memory:', options);
@@ -334,7 +372,7 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     );
     await writer.close();
     const store = await open('memory:', options);
-    expect(await rowsOf(store.scan({ reverse }))).toHaveLength(rows / (deleted + 1));
+    expect(await rowsOf(store.scan({ ...how, reverse }))).toHaveLength(rows / (deleted + 1));
     const { objects, totals } = await store.stats();
     await store.close();
     return { gets: objects.gets, part: objects.bytesGot / totals.current.bytes };
@@ -348,6 +386,11 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
       expect(part).toBeLessThan(1.05);
     },
   );
+
+  it('come in large requests for one that prunes, too', async () => {
+    const { gets } = await costOf(99, { prune: { mayMatch: () => true, where: () => true } });
+    expect(gets).toBeLessThan(45);
+  });
 
   it('are a small part of all where ranges of 8 MB each were deleted', async () => {
     const { gets, part } = await costOf(7999);
@@ -421,7 +464,6 @@ it('what has gone with the limits of a log is no gap for whoever reads the momen
 });
 
 it('what statistics rule out is no gap', async () => {
-  const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
   const store = await open('memory:', { compaction: 'manual', families: { default: { statistics } } });
   await store.write([{ type: 'put', key: keyOf(500), value: 'a' }]);
   const others = numbers(0, 1000).filter((number) => number !== 500);

@@ -76,6 +76,28 @@ it('asks for the blocks of a skipped file many at once, and for those beneath it
   expect(pruned.gets).toBeLessThan(1.5 * plain.gets);
 });
 
+it.each([false, true])(
+  'asks about no blocks beyond its range, also in a part of a file: reverse=%s',
+  async (reverse) => {
+    await using store = await open('memory:', {
+      ...common,
+      ...(await newScene({ type: 'put', value: 'y' })),
+    });
+    const askedBlocks = async (): Promise<number> => {
+      let asked = 0;
+      // Files are asked about first.
+      const mayMatch = (): boolean => ++asked <= 2;
+      await linesOf(
+        store.scan({ gte: keyOf(9000), lt: keyOf(9020), reverse, prune: { ...prune, mayMatch } }),
+      );
+      return asked - 2;
+    };
+    expect(await askedBlocks()).toBeLessThan(10);
+    await store.splitShard(0, keyOf(100));
+    expect(await askedBlocks()).toBeLessThan(10);
+  },
+);
+
 it('hands out rows that were checked together in chunks of the usual size', async () => {
   await using store = await open('memory:', { ...common, ...(await newScene({ type: 'put', value: 'n' })) });
   for await (const chunk of store.scan({ prune }).chunks()) expect(chunk.length).toBeLessThanOrEqual(1024);

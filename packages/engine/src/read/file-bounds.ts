@@ -3,11 +3,15 @@ import { compareBytes, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst, SstCursor, SstCursorOptions } from '@clortho/sst';
 
-/** Returns a cursor over the rows of `sst` that `file`, which may be a part of it, shows; the bounds of a part replace those of `options`. */
+/** Returns a cursor over the rows of `sst` that `file`, which may be a part of it, shows; within the bounds of `options` too. */
 export function cursorWithin(sst: Sst, file: FileEntry, options?: SstCursorOptions): SstCursor {
   const { minKey, maxKey } = sst.summary;
   const isCut = compareBytes(minKey, file.lower) < 0 || !isBelowUpper(file, maxKey);
-  return sst.cursor(isCut ? { ...options, lower: file.lower, upper: file.upper } : options);
+  if (!isCut) return sst.cursor(options);
+  const lower = options?.lower !== undefined && isFromLower(file, options.lower) ? options.lower : file.lower;
+  const upper =
+    options?.upper !== undefined && isBelowUpper(file, options.upper) ? options.upper : file.upper;
+  return sst.cursor({ ...options, lower, upper });
 }
 
 /** Tells whether `key` lies within the bounds of the file. */

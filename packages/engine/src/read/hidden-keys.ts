@@ -10,6 +10,7 @@
  */
 import { EMPTY_BYTES, intersectIntervals, isEmptyInterval, keyInterval, keySuccessor } from '@clortho/base';
 import type { VersionGroup, VersionRules } from '@clortho/compaction';
+import type { FileEntry } from '@clortho/manifest';
 import { currentWithin } from './fences.ts';
 import type { Gap, KnownGaps } from './known-gaps.ts';
 import { expiredFloor } from './read-time.ts';
@@ -81,6 +82,13 @@ export class HiddenKeys {
     if (gap.floor <= floor || isEmptyInterval(ahead)) return undefined;
     // Within its first block, a scan has nothing to lose.
     return this.#saves(ahead, floor, SAVED_TIMES_MIN * (come - this.#gaps.blockBytes)) ? ahead : undefined;
+  }
+
+  /** Returns a gap that holds a key, and in which no row of a file counts. */
+  gapIn(file: FileEntry, key: Uint8Array, rules: VersionRules): Gap | undefined {
+    const newest = Math.min(file.maxTimestamp, this.#range.target.time.asOf);
+    const gap = this.#gapAround(key, newest, rules);
+    return gap.floor >= newest ? gap : undefined;
   }
 
   /** Hears that memory did not have what comes next. */

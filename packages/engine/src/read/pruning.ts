@@ -5,6 +5,8 @@
  *     run 8     [ · · ]╳╳╳╳╳╳╳╳╳╳╳╳[ · · ][ · · ]
  *     current   ╳╳╳╳╳╳╳[ · · ][ · · ]╳╳╳╳╳╳╳╳╳╳╳     nothing lies beneath base
  *
+ * Blocks that lie in a gap are skipped like those that do not match: to jump over it would be to ask about the blocks behind it again.
+ *
  * Invariants:
  * - When a key is shown, all that was skipped of it has been noted: every cursor has come past it by then.
  * - Nothing is skipped of a delta file with merge operands: what they come to, their own statistics do not tell.
@@ -29,6 +31,8 @@ export interface Skipped {
 
 /** See the module. */
 export class Pruning {
+  /** Returns keys from around one on, in the order of the scan, of which no row of a file counts. Set by the scan, once it knows. */
+  gapIn: ((file: FileEntry, key: Uint8Array) => KeyInterval | undefined) | undefined;
   readonly #mayMatch: MayMatch;
   readonly #collectors: readonly CollectorDefinition[];
   readonly #reverse: boolean;
@@ -55,7 +59,11 @@ export class Pruning {
   /** Returns how a cursor skips the blocks of a file. */
   optionsOf(sst: Sst, file: FileEntry): SstCursorOptions {
     if (hasOperands(file)) return {};
-    return { mayMatch: this.#mayMatch, onSkip: file.tier === 'delta' ? this.#noting(sst, file) : undefined };
+    return {
+      mayMatch: this.#mayMatch,
+      skips: this.#inGaps(sst, file),
+      onSkip: file.tier === 'delta' ? this.#noting(sst, file) : undefined,
+    };
   }
 
   /** Returns what was skipped of the keys that the scan has come to, and forgets what lies behind them. */
@@ -64,6 +72,17 @@ export class Pruning {
       this.#reverse ? end === undefined || compareBytes(keys.lower, end) < 0 : isBelowUpper(keys, start),
     );
     return this.#skipped;
+  }
+
+  /** To find a gap may take thousands of steps, so it is kept for the next block. */
+  #inGaps(sst: Sst, file: FileEntry): (block: number) => boolean {
+    let gap: KeyInterval | undefined;
+    return (block) => {
+      const first = sst.firstKeyOf(block);
+      const last = block + 1 < sst.summary.blocks ? sst.firstKeyOf(block + 1) : sst.summary.maxKey;
+      if (!holdsBoth(gap, first, last)) gap = this.gapIn?.(file, this.#reverse ? last : first);
+      return holdsBoth(gap, first, last);
+    };
   }
 
   /** Blocks that follow each other are noted as one. */
@@ -83,6 +102,12 @@ export class Pruning {
       lastBlock = block;
     };
   }
+}
+
+function holdsBoth(keys: KeyInterval | undefined, first: Uint8Array, last: Uint8Array): boolean {
+  return (
+    keys !== undefined && compareBytes(keys.start, first) <= 0 && isBelowUpper({ upper: keys.end }, last)
+  );
 }
 
 function hasOperands(file: FileEntry): boolean {

@@ -357,8 +357,7 @@ export class RangeScan {
         this.#report,
         this.#context.turns.look,
       );
-      // What a pruned scan does not show may be there all the same.
-      this.#shard = new ShardScan(range, this.#options.prune === undefined ? this.#context.gaps : undefined);
+      this.#shard = new ShardScan(range, this.#context.gaps);
       if (this.#restarts === undefined) this.#shard.resumeReadAhead(this.#blocksAhead());
       return this.#shard;
     }

@@ -39,7 +39,7 @@ const PASSED_BYTES_MAX = 1024 * 1024;
 /** A scan in progress. */
 export class ShardScan {
   readonly #range: ShardRange;
-  readonly #gaps: KnownGaps | undefined;
+  readonly #gaps: KnownGaps;
   #leg: ScanLeg;
   /** `undefined` until the range deletes are at hand. */
   #rules: VersionRules | undefined;
@@ -50,13 +50,13 @@ export class ShardScan {
   /** What the fills before this one have gathered. */
   #shownBytes = 0;
 
-  /** Begins a scan; whatever it needs to have loaded, the first fill is blocked on. Without `gaps` it passes over nothing. */
-  constructor(range: ShardRange, gaps: KnownGaps | undefined) {
+  /** Begins a scan; whatever it needs to have loaded, the first fill is blocked on. */
+  constructor(range: ShardRange, gaps: KnownGaps) {
     const { tables, family, files } = range.target;
     this.#range = range;
     this.#gaps = gaps;
     const rangeDeletes = rangeDeletesOf(tables, files.delta);
-    if (rangeDeletes !== BLOCKED) this.#rules = family.rulesWith(rangeDeletes);
+    if (rangeDeletes !== BLOCKED) this.#setRules(family.rulesWith(rangeDeletes));
     this.#leg = new ScanLeg(range, range.nearKeys(), NO_FLOOR);
   }
 
@@ -153,12 +153,14 @@ export class ShardScan {
 
   /** Passes a key that has no row to show, and what is known to be like it. */
   #pass(group: VersionGroup, rules: VersionRules, shownBytes: number): void {
-    const gap = this.#hidden()?.add(group, rules, this.#leg.floor, shownBytes);
+    // What a pruned scan does not show may be there all the same.
+    if (this.#range.pruning !== undefined) return;
+    const gap = this.#hidden().add(group, rules, this.#leg.floor, shownBytes);
     if (gap !== undefined) this.#enter(gap, gap.floor);
   }
 
-  #hidden(): HiddenKeys | undefined {
-    this.#hiddenKeys ??= this.#gaps && new HiddenKeys(this.#gaps, this.#range);
+  #hidden(): HiddenKeys {
+    this.#hiddenKeys ??= new HiddenKeys(this.#gaps, this.#range);
     return this.#hiddenKeys;
   }
 
@@ -186,13 +188,19 @@ export class ShardScan {
   async #loadRows(rowsLeft: number, signal: AbortSignal | undefined): Promise<void> {
     const leg = this.#leg;
     if (leg.step !== BLOCKED) return;
-    this.#hidden()?.noteLoad();
+    this.#hidden().noteLoad();
     leg.sources.willLoad(leg.interval, rowsLeft, signal);
     leg.step = await leg.cursor.load(signal);
   }
 
   async #loadRules(signal: AbortSignal | undefined): Promise<void> {
     const { tables, family, files } = this.#range.target;
-    this.#rules = family.rulesWith(await loadRangeDeletes(tables, files.delta, signal));
+    this.#setRules(family.rulesWith(await loadRangeDeletes(tables, files.delta, signal)));
+  }
+
+  #setRules(rules: VersionRules): void {
+    const { pruning } = this.#range;
+    this.#rules = rules;
+    if (pruning !== undefined) pruning.gapIn = (file, key) => this.#hidden().gapIn(file, key, rules);
   }
 }

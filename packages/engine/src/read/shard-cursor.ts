@@ -110,8 +110,8 @@ export class ShardRange implements FileCursors {
   cursorOver(sst: Sst, file: FileEntry): SstCursor {
     const options = this.pruning?.optionsOf(sst, file);
     const needed = this.#neededOf(file);
-    if (needed === undefined) return cursorWithin(sst, file, options);
-    // Without bounds it would pass over all that is needless, far beyond them.
+    if (needed === undefined && options === undefined) return cursorWithin(sst, file);
+    // Without bounds it would pass over all that is needless or does not match, far beyond them.
     const { start: lower, end: upper } = this.interval;
     return cursorWithin(sst, file, { ...options, lower, upper, needed });
   }

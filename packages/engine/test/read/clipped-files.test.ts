@@ -5,6 +5,7 @@ import { type Block, type BlockCache, encodeSst, NEVER, PUT, ROW, type Row, Sst 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { GatheredRows } from '../../src/read/gathered-rows.ts';
+import { KnownGaps } from '../../src/read/known-gaps.ts';
 import type { LookupTarget } from '../../src/read/lookup.ts';
 import { ShardScan } from '../../src/read/scan-shard.ts';
 import { ShardRange } from '../../src/read/shard-cursor.ts';
@@ -100,7 +101,7 @@ it('every row is found once, in order, the newest of its key, both ways', () => 
       const report = { filesRead: 0, filesSkipped: 0, blocksRead: 0, blocksSkipped: 0 };
       const interval = { start: new Uint8Array(0), end: undefined };
       const range = new ShardRange(target, interval, { reverse }, 1000, report);
-      const scan = new ShardScan(range, undefined);
+      const scan = new ShardScan(range, new KnownGaps(0, 4096));
       const gathered = { rows: new GatheredRows() };
       while (scan.fill(gathered.rows, 1000, 1e9) === ROW);
       const chunk = gathered.rows.length > 0 ? gathered.rows.takeChunk() : undefined;

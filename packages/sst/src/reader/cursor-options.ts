@@ -16,7 +16,9 @@ export interface NeededTimes {
 export interface SstCursorOptions {
   /** Blocks for whose statistics it returns `false` are passed over as if they were empty: the caller knows what that hides. */
   readonly mayMatch?: MayMatch | undefined;
-  /** Is told the ordinal of every block that a move passes over, by `mayMatch` or by `asOf`. */
+  /** Beside `mayMatch`: blocks for whose ordinals it returns `true` are passed over as well, though fetched between others where that saves a request. */
+  readonly skips?: ((ordinal: number) => boolean) | undefined;
+  /** Is told the ordinal of every block that a move passes over, by one of these or by `asOf`. */
   readonly onSkip?: ((ordinal: number) => void) | undefined;
   /**
    * Moves that miss the cache read about this many bytes of consecutive blocks at once and leave the cache as it

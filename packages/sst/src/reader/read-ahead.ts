@@ -14,7 +14,7 @@
  * together no more than a quarter of what it has come through.
  *
  * Where it has passed blocks that it does not want, stretches stay small. Then many are asked for early, together as much as it has come through.
- * Blocks that are needless only by their times end no stretch, if one that is wanted follows within it: they alternate wherever keys have series.
+ * Blocks that are needless only by their times end no stretch, if one that is wanted follows within it: they alternate wherever keys have series. Nor do those of `skips`.
  *
  * Invariants:
  * - Reads begin when the cursor is called, never when another read ends: one that is left asks for nothing more.
@@ -56,6 +56,7 @@ export class ReadAhead {
   /** The size of stretches that do not grow; 0 for those that do. */
   readonly #bytesFixed: number;
   readonly #memory: WorkMemory | undefined;
+  readonly #skips: SstCursorOptions['skips'];
   readonly #needed: NeededTimes | undefined;
   /** The blocks that were loaded last, `[#first, #end)`, and their stored bytes unless it was one through the cache. */
   #first = 0;
@@ -83,13 +84,14 @@ export class ReadAhead {
   constructor(
     index: BlockIndex,
     blocks: BlockReader,
-    { readAheadBytes = 0, memory, needed }: SstCursorOptions,
+    { readAheadBytes = 0, memory, needed, skips }: SstCursorOptions,
   ) {
     this.#index = index;
     this.#blocks = blocks;
     this.#bytesFixed = readAheadBytes;
     this.#memory = memory;
     this.#needed = needed;
+    this.#skips = skips;
   }
 
   /** What its stretch and those that were asked for early have together. */
@@ -366,7 +368,7 @@ export class ReadAhead {
           : index.offsetAt(next + 1) > stop && index.offsetAt(next) >= stop;
       if (!fits) break;
       if (isWanted(next)) last = next;
-      else if (!this.isNeedless(next)) break;
+      else if (!this.isNeedless(next) && this.#skips?.(next) !== true) break;
     }
     return direction === 1 ? [ordinal, last + 1] : [last, ordinal + 1];
   }

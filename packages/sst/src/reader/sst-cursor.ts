@@ -69,6 +69,7 @@ export class SstCursor implements BlockCursor {
   readonly #statistics: FileStatistics;
   readonly #summary: SstSummary;
   readonly #mayMatch: MayMatch | undefined;
+  readonly #skips: SstCursorOptions['skips'];
   readonly #onSkip: SstCursorOptions['onSkip'];
   readonly #ahead: ReadAhead;
   #aheadWithin: KeyInterval | undefined;
@@ -121,6 +122,7 @@ export class SstCursor implements BlockCursor {
     this.#summary = summary;
     const { mayMatch, lower, upper, asOf = Number.POSITIVE_INFINITY } = options;
     this.#mayMatch = mayMatch;
+    this.#skips = options.skips;
     this.#onSkip = options.onSkip;
     this.#ahead = new ReadAhead(index, blocks, options);
     this.#memory = options.memory;
@@ -451,8 +453,12 @@ export class SstCursor implements BlockCursor {
       const entry = ordinal - firstBlock;
       if (integerAt(minTimestamps, entry) > asOf || integerAt(maxEnds, entry) <= asOf) return false;
     }
+    if (this.#mayMatch === undefined) return true;
     // `statistics.absent?.mayContain(key)` is `undefined`, and says nothing.
-    return (this.#mayMatch?.(this.#statistics.block(ordinal)) as unknown) !== false;
+    return (
+      (this.#mayMatch(this.#statistics.block(ordinal)) as unknown) !== false &&
+      this.#skips?.(ordinal) !== true
+    );
   }
 
   /** Returns the row to begin with, which may lie beyond the rows of the block, on either side. */
