@@ -175,13 +175,13 @@ export function settleWay(set: PageSet, way: number, tag: number): void {
 
 /**
  * Ends it where the disk failed: the way holds nothing, though the tag may be on disk, or the one that was dead before if
- * the disk did not get that far.
+ * the disk did not get that far. Unless it `isBad`, it is free for the next page.
  */
-export function failWay(set: PageSet, way: number, tag: number): void {
+export function failWay(set: PageSet, way: number, tag: number, isBad = true): void {
   const dead = set.dead[way] as number;
   settleWay(set, way, 0);
   set.dead[way] = dead === 0 ? tag : dead;
-  set.uses[way] = USES_MAX;
+  if (isBad) set.uses[way] = USES_MAX;
 }
 
 function unwantedWay({ tags, wanted }: PageSet): number {

@@ -158,12 +158,14 @@ export function pageStore(
   const disown = async (set: PageSet, key: PageKey, way: number): Promise<void> => {
     if (!takeBackWay(set, way, key.tag)) return;
     const isStuck = stuck.delete(positionOf(key, way));
+    let wasTried = false;
     const isCleared = await access.clearing(async (io) => {
+      wasTried = true;
       await io.write(encodeTag(0), tagPosition(geometry, setOf(key), way));
       return true;
     });
     if (isCleared === true && !isStuck) settleWay(set, way, 0);
-    else failWay(set, way, key.tag);
+    else failWay(set, way, key.tag, isStuck || wasTried);
   };
 
   const readFrom = async (

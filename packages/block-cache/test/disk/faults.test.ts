@@ -86,6 +86,18 @@ describe('a full disk', () => {
     expectBytes(await cache.get(object, 0, object.bytes), bytesOf(object, 0, object.bytes));
   });
 
+  it('has the room of what was removed while nothing could be written', async () => {
+    const { cache, files, clock } = await opened(16, { failuresMax: 1 });
+    const [removed, next] = [objectOf('sst/removed.sst', 12 * PAGE), objectOf('sst/next.sst', 12 * PAGE)];
+    await cache.put(removed, 0, bytesOf(removed, 0, removed.bytes));
+    files.fault = failing('ENOSPC', 'write');
+    await cache.put(other, 0, PAGE_OF_OTHER);
+    await cache.delete(removed);
+    files.fault = () => undefined;
+    clock.ms += 30_000;
+    expect(await cache.warm(next, fetchOf(next).fetch)).toBe(next.bytes);
+  });
+
   it('that has no room for more pages takes them in place of others, and more once it has', async () => {
     const { cache, files, kinds } = await opened(64);
     await cache.put(object, 0, bytesOf(object, 0, object.bytes));
