@@ -121,7 +121,7 @@ describe('a merge into base that is larger than a part', () => {
       expect(failing.failures).toBeLessThan(20);
       expect(failing.failing).toMatchObject([{ family: 'default', error: expect.stringMatching(error) }]);
       expect(events).toMatchObject([
-        { type: 'compactionFailing', place: { family: 'default', failures: 5 } },
+        { type: 'compactionFailing', place: { family: 'default', failures: 7 } },
       ]);
       expect(text(await store.get(keyOf(0)))).toMatch(/^e-0-/);
       expect(await codeOf(() => rowsOf(store.scan()))).toBe(code);
@@ -171,4 +171,50 @@ it('a failure ends when another handle has merged its files, also into nothing',
   expect((await store.stats()).totals.current.files).toBe(0);
   expect(events).toEqual(['compactionFailing', 'compactionRecovered']);
   await Promise.all([store.close(), other.close()]);
+});
+
+it('a failure before any job ends when nothing is due any more', async () => {
+  const clock = virtualClock();
+  const options = { ...newBackends(), clock, tuning: { threads: 0, headFileBytes: 0 } };
+  await using other = await open('memory:', { ...options, compaction: 'manual' });
+  for (let run = 0; run < 11; run += 1) await other.put('k', 'v');
+  let isAway = true;
+  const list: typeof options.registers.list = (...asked) => {
+    if (isAway) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'away');
+    return options.registers.list(...asked);
+  };
+  const events: string[] = [];
+  await using store = await open('memory:', {
+    ...options,
+    registers: { ...options.registers, list },
+    onEvent: ({ type }) => events.push(type),
+  });
+  await pass(clock, store, 20_000);
+  await other.compact();
+  await store.get('k', { atLeast: 'latest' });
+  isAway = false;
+  await pass(clock, store, 60_000);
+  expect(events).toEqual(['compactionFailing', 'compactionRecovered']);
+});
+
+it.each([
+  ['once', 1, 500],
+  ['for ever', Number.POSITIVE_INFINITY, 20_000],
+])('writes are not stopped for long by a merge that fails %s', async (_, failures, stopMsMax) => {
+  const clock = virtualClock();
+  const backends = newBackends();
+  let failed = 0;
+  const objects = hookedObjects(backends.objects, (call, key) => {
+    if (call === 'get' && key.startsWith('sst/') && failed++ < failures)
+      throw new ClorthoError('CLORTHO_UNAVAILABLE', 'away');
+  });
+  const options: OpenOptions = { ...backends, clock, tuning: { threads: 0, headFileBytes: 0 } };
+  await using other = await open('memory:', { ...options, compaction: 'manual' });
+  for (let run = 0; run < 11; run += 1) await other.put('k', 'v');
+  await using store = await open('memory:', { ...options, objects });
+  const writing = store.put('k', 'last');
+  await clock.advance(stopMsMax);
+  expect((await store.stats()).compaction.failures).toBeGreaterThan(0);
+  expect(text(await other.get('k', { atLeast: 'latest' }))).toBe('last');
+  await writing;
 });

@@ -603,3 +603,55 @@ describe('files that only a snapshot still reads', () => {
     expect((await store.stats()).openFiles.entries).toBeLessThan(100_000 / 4096);
   });
 });
+
+describe('a session whose registers were away', () => {
+  const pin = { id: 'pin', times: [] };
+
+  function newScene() {
+    const [clock, registers] = [virtualClock(), memoryRegisterStore()];
+    const line = { isAway: false };
+    const faulty = hookedRegisters(registers, () => {
+      if (line.isAway) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'away');
+    });
+    const session = new PinSession(faulty, clock, seededRandom(1), 'session');
+    return { clock, line, session, held: () => new HeldReader(registers, clock).read() };
+  }
+
+  it.each([0, 600_000])('lets go of what a snapshot held that has failed: awayMs=%i', async (awayMs) => {
+    const { clock, line, session, held } = newScene();
+    const make = async () => {
+      line.isAway = true;
+      return { pin };
+    };
+    expect(await codeOf(() => session.pin(make))).toBe('CLORTHO_UNAVAILABLE');
+    await clock.advance(awayMs);
+    expect((await held()).everything).toBe(true);
+    line.isAway = false;
+    await clock.advance(15_000);
+    expect((await held()).everything).toBe(false);
+    expect(clock.pending).toBe(0);
+  });
+
+  it('is renewed as soon as they are back', async () => {
+    const { clock, line, session } = newScene();
+    await session.pin(async () => ({ pin }));
+    line.isAway = true;
+    await clock.advance(50_000);
+    line.isAway = false;
+    await clock.advance(5000);
+    line.isAway = true;
+    await clock.advance(30_000);
+    expect(() => session.assertValid()).not.toThrow();
+    await session.close();
+    expect(clock.pending).toBe(0);
+  });
+
+  it('gives up in the end', async () => {
+    const { clock, line, session } = newScene();
+    await session.pin(async () => ({ pin }));
+    line.isAway = true;
+    expect(await codeOf(() => session.unpin(pin.id))).toBe('CLORTHO_UNAVAILABLE');
+    await clock.advance(4_000_000);
+    expect(clock.pending).toBe(0);
+  });
+});

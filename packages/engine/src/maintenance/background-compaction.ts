@@ -8,13 +8,13 @@
 import { type Clock, isClorthoError, Rounds } from '@clortho/base';
 import type { Strategy, Work } from '@clortho/compaction';
 import type { ShardState } from '@clortho/manifest';
+import { Alarm } from '../alarm.ts';
 import type { Family } from '../catalog/family.ts';
 import { BYTES, RUNS } from '../commit/back-pressure.ts';
 import { dueOf, roomOf } from '../commit/debt.ts';
 import type { StoreEvent } from '../options.ts';
 import { Pace } from '../pace.ts';
 import { stateOfShard } from '../view/store-view.ts';
-import { Alarm } from './alarm.ts';
 import { CalmPlaces } from './calm-places.ts';
 import { CalmShards } from './calm-shards.ts';
 import type { CompactionStats } from './compaction-stats.ts';
@@ -196,6 +196,7 @@ export class BackgroundCompaction {
         leftAlone: () => leftAlone,
         onFailure,
         onCalm: (state, restMicros) => {
+          this.#tellRecovery(this.#failing.noteCalm(place));
           const awaited = isKv
             ? this.#awaitedRest(state, family, strategy, restMicros)
             : Number.POSITIVE_INFINITY;

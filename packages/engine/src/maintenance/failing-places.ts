@@ -6,7 +6,8 @@
  *
  * Invariants:
  * - A failure ends only with the success of a job that takes an input of the one that failed, or when none of them is there any more,
- *   because others merged them: what succeeds beside it in the same place does not shorten its delays.
+ *   because others merged them: what succeeds beside it in the same place does not shorten its delays. One that came before any job ends with
+ *   any success, or when nothing is due.
  */
 
 import type { Clock } from '@clortho/base';
@@ -34,8 +35,9 @@ interface Failure {
 }
 
 /** From so many failures in a row on a place counts as failing. */
-export const FAILURES_MAX = 5;
-const DELAY_MS = 1000;
+export const FAILURES_MAX = 7;
+/** Writes that were stopped wait out the delays until then, 16 s in all: well short of when they are refused. */
+const DELAY_MS = 125;
 const DELAY_MS_MAX = 60_000;
 
 /** See the module. */
@@ -77,6 +79,12 @@ export class FailingPlaces {
     if (failure === undefined || (failure.work !== undefined && !sharesInput(failure.work, inputsOf(work))))
       return undefined;
     return this.#end(failure);
+  }
+
+  /** Notes that nothing is due in a place. Returns what that ended, if it counted as failing. */
+  noteCalm(place: Place): FailingPlace | undefined {
+    const failure = this.#failures.get(placeKey(place));
+    return failure === undefined || failure.work !== undefined ? undefined : this.#end(failure);
   }
 
   /**

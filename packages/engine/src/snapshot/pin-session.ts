@@ -4,7 +4,7 @@
  * Invariants:
  * - The session is valid until one lease after the sending of its last successful renewal, by this process's own
  *   monotonic clock. An observer waits a full lease from its own first sight, so it never ends a valid session.
- * - Changes of the register are made one after another.
+ * - Changes of the register are made one after another. One that has failed is made again: the register may hold too much, or the lease run out.
  * - A pin that would not fit in the register is never among those that are written.
  * - Registers cannot be deleted, so a session goes on in that of one that has ended, if there is any. It counts on from far above: who
  *   finds a count that it never came to knows that its register is another's.
@@ -12,10 +12,14 @@
 import { type Clock, ClorthoError, isClorthoError, limiter, type Random } from '@clortho/base';
 import { decodePins, encodePins, PINS_PREFIX, type Pin, type Pins, pinsKey } from '@clortho/manifest';
 import { REGISTER_BYTES_MAX, type RegisterStore } from '@clortho/registers';
+import { Alarm } from '../alarm.ts';
 
 /** How long a session lives without being renewed. */
 export const LEASE_MS = 60_000;
 const RENEW_MS = LEASE_MS / 4;
+/** How soon a write that has failed is made again while the lease lasts; later as renewals are, for about an hour in all. */
+const REPEAT_MS = 2000;
+const REPEATS_MAX = 256;
 /** For how long snapshots that overlap hold everything, and how long it is free then: others look every 50 ms. */
 const HOLD_MS_MAX = 250;
 const RELEASE_MS = 120;
@@ -57,6 +61,9 @@ export class PinSession {
   #validUntil = Number.NEGATIVE_INFINITY;
   #lost: ClorthoError | undefined;
   #stop: AbortController | undefined;
+  /** Of writes, in a row. */
+  #failures = 0;
+  readonly #repetition: Alarm;
 
   /** Creates a session that is not in the registers yet; `id` is unique. */
   constructor(registers: RegisterStore, clock: Clock, random: Random, id: string) {
@@ -64,6 +71,10 @@ export class PinSession {
     this.#clock = clock;
     this.#random = random;
     this.#id = id;
+    this.#repetition = new Alarm(clock, () => {
+      // A failure sets the alarm again.
+      if (this.#failures > 0) this.#write().catch(() => undefined);
+    });
   }
 
   /** How many snapshots are pinned. */
@@ -82,7 +93,7 @@ export class PinSession {
       this.#checkRoom(made.pin);
     } catch (error) {
       this.#holds -= 1;
-      // What could not be taken back now is forgotten with the next change, or when the lease has run out.
+      // What could not be taken back now is taken back later.
       if (this.#lost === undefined) await this.#write().catch(() => undefined);
       throw error;
     }
@@ -175,6 +186,7 @@ export class PinSession {
   /** Ends the session and its renewals. */
   async close(): Promise<void> {
     this.#stopRenewing();
+    this.#repetition.stop();
     this.#pins.clear();
     // After a first write that is under way: what it held is let go, and no pin comes after it.
     this.#nextWrite = undefined;
@@ -217,9 +229,19 @@ export class PinSession {
     if (this.#nextWrite !== undefined) return this.#nextWrite.catch(() => this.#write());
     this.#nextWrite = this.#inOrder.run(() => {
       this.#nextWrite = undefined;
-      return this.#writeNow(false);
+      return this.#writeNow(false).catch((error: unknown) => {
+        this.#repeatLater();
+        throw error;
+      });
     });
     return this.#nextWrite;
+  }
+
+  #repeatLater(): void {
+    this.#failures += 1;
+    if (this.#lost !== undefined || this.#key === '') return;
+    if (this.#clock.monotonic() < this.#validUntil) this.#repetition.set(REPEAT_MS);
+    else if (this.#failures <= REPEATS_MAX) this.#repetition.set(RENEW_MS);
   }
 
   async #writeNow(ended: boolean): Promise<void> {
@@ -232,6 +254,7 @@ export class PinSession {
       const outcome = await this.#swap(encodePins(value));
       if (outcome === 'applied') {
         this.#isBegun = true;
+        this.#failures = 0;
         this.#validUntil = sent + LEASE_MS;
         return;
       }
