@@ -67,7 +67,7 @@ export {
 } from './sdk-credentials.ts';
 export { Slabs } from './slabs.ts';
 export { allSteps, eachInSteps, type Steps } from './steps.ts';
-export { checkRoomForThread, THREAD_CODE_MIB } from './thread-room.ts';
+export { checkDescriptors, THREAD_CODE_MIB } from './thread-room.ts';
 export { endTricklingAnswers, type RequestHandler } from './trickling.ts';
 export { unfilledMemory } from './unfilled-memory.ts';
 export { decodeVarint, encodeVarint, VARINT_BYTES_MAX, varintBytes } from './varint.ts';

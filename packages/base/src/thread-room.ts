@@ -9,11 +9,11 @@ export const THREAD_CODE_MIB = 32;
 const DESCRIPTORS = 8;
 
 /**
- * Checks that there are file descriptors to start a thread with. Without, Node loses one for good, and remembers modules as missing.
+ * Checks that there are file descriptors to start a thread with, or to import a module. Without, Node loses one for good, and remembers modules as missing.
  *
  * @throws {Error} `EMFILE` or `ENFILE`.
  */
-export function checkRoomForThread(): void {
+export function checkDescriptors(): void {
   const opened: number[] = [];
   try {
     while (opened.length < DESCRIPTORS) opened.push(openSync(devNull, 'r'));

@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { startS3Server } from '@clortho/testkit';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
 const ENGINE = new URL('../dist/linked/index.js', import.meta.url).href;
@@ -49,5 +50,34 @@ describe.runIf(process.platform === 'linux')('a store in a folder', () => {
       await store.close();
       console.log(count() - before);`;
     expect(await printedUnder('-n 256', script)).toBe('0');
+  });
+});
+
+describe.runIf(process.platform === 'linux')('after a moment without descriptors', () => {
+  /** Prints what `attempt` comes to afterwards. */
+  const twice = `
+    await (await open('memory:')).close();
+    const held = [];
+    assert.throws(() => { for (;;) held.push(fs.openSync('/dev/null')); });
+    await assert.rejects(attempt(), { code: 'CLORTHO_UNAVAILABLE' });
+    for (const descriptor of held) fs.closeSync(descriptor);
+    console.log(await attempt().then((store) => store.close().then(() => 'opened'), ({ message }) => message));`;
+
+  it('the module of an operator is loaded', async () => {
+    const script = `
+      fs.writeFileSync('last.mjs', 'export const last = (older, newer) => newer;');
+      const merge = { module: path.resolve('last.mjs'), export: 'last', name: 'last', version: 1 };
+      const attempt = () => open('memory:', { families: { default: { merge } } });`;
+    expect(await printedUnder('-n 256', script + twice)).toBe('opened');
+  });
+
+  it('the SDK is loaded', async () => {
+    const server = await startS3Server();
+    onTestFinished(() => server.close());
+    const { endpoint: s3Endpoint, accessKeyId, secretAccessKey } = server;
+    const aws = { s3Endpoint, region: 'us-east-1', credentials: { accessKeyId, secretAccessKey } };
+    const script = `const attempt = () => open('s3://missing/store', ${JSON.stringify({ aws })});`;
+    await printedUnder('-n 256', script + twice);
+    expect(server.counters.requests).toBeGreaterThan(0);
   });
 });

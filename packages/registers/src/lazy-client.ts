@@ -7,6 +7,7 @@
  */
 import {
   abortWaitsForKeys,
+  checkDescriptors,
   endTricklingAnswers,
   type Renewable,
   type RequestHandler,
@@ -35,6 +36,7 @@ export function lazyClient<Sdk, Client extends SdkClient>(
   load: () => Promise<LoadedClient<Sdk, Client>>,
 ): LazyClient<Sdk, Client> {
   const open = async (): Promise<LoadedClient<Sdk, Client>> => {
+    checkDescriptors();
     const loaded = await load();
     endTricklingAnswers(loaded.client.config.requestHandler, requestTimeoutMs);
     abortWaitsForKeys(loaded.client);

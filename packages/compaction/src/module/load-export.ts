@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module';
 import { isAbsolute, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, checkDescriptors } from '@clortho/base';
 
 /** An export of a module that every process of a store can load. */
 export interface ModuleReference {
@@ -17,18 +17,31 @@ export interface ModuleReference {
   readonly version: number;
 }
 
+/** The URLs that this thread has imported. */
+const imported = new Set<string>();
+
 /**
  * Imports the module and returns the export.
  *
- * @throws {ClorthoError} `CLORTHO_INVALID` if the module cannot be loaded or has no such export.
+ * @throws {ClorthoError} `CLORTHO_INVALID` if the module cannot be loaded or has no such export; `CLORTHO_UNAVAILABLE` if the process is out of
+ *   file descriptors.
  */
 export async function loadExport(reference: ModuleReference): Promise<unknown> {
   const facts = `module=${reference.module} export=${reference.export}`;
   let namespace: Readonly<Record<string, unknown>>;
   try {
-    namespace = (await import(moduleUrl(reference.module))) as Readonly<Record<string, unknown>>;
+    const url = moduleUrl(reference.module);
+    // An import that has failed fails for as long as its thread lives.
+    if (!imported.has(url)) checkDescriptors();
+    namespace = (await import(url)) as Readonly<Record<string, unknown>>;
+    imported.add(url);
   } catch (cause) {
-    throw new ClorthoError('CLORTHO_INVALID', `the module cannot be loaded: ${facts}`, { cause });
+    const isPassing = /^E[MN]FILE$/.test((cause as NodeJS.ErrnoException | undefined)?.code ?? '');
+    throw new ClorthoError(
+      isPassing ? 'CLORTHO_UNAVAILABLE' : 'CLORTHO_INVALID',
+      `the module cannot be loaded: ${facts}`,
+      { cause },
+    );
   }
   const exported = namespace[reference.export];
   if (exported === undefined)

@@ -8,7 +8,7 @@
  *   `onDeath` ends these threads where they are stuck.
  */
 import { existsSync } from 'node:fs';
-import { checkRoomForThread, isError, systemClock, THREAD_CODE_MIB } from '@clortho/base';
+import { checkDescriptors, isError, systemClock, THREAD_CODE_MIB } from '@clortho/base';
 import type { Piscina, TaskQueue } from 'piscina';
 import type { WorkerOutcome, WorkerTask } from './wire.ts';
 
@@ -205,7 +205,7 @@ async function load(): Promise<{ readonly Pool: typeof Piscina; readonly filenam
     throw new Error(
       'merge-worker-entry.cjs is missing, as in a bundle: leave @clortho/* outside of it, or ignore this',
     );
-  checkRoomForThread();
+  checkDescriptors();
   const { Piscina: Pool } = await import('piscina');
   return { Pool, filename: url.href };
 }

@@ -15,6 +15,7 @@ import {
   abortedError,
   abortWaitsForKeys,
   type Clock,
+  checkDescriptors,
   credentialsOption,
   endTricklingAnswers,
   isError,
@@ -36,6 +37,7 @@ import { type S3Place, s3Error } from './s3-error.ts';
 import { isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
 import { S3_RETRY_DEFAULT, type S3ObjectStoreOptions } from './s3-options.ts';
 import { allowSlowUploads } from './slow-uploads.ts';
+import { endStragglers } from './stragglers.ts';
 
 /** The SDK's module. */
 export type S3Sdk = typeof Sdk;
@@ -162,6 +164,7 @@ async function openClient(
   closing: AbortSignal,
 ): Promise<Omit<S3Attempt, 'options'>> {
   process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] ??= 'true';
+  checkDescriptors();
   const sdk = await import('@aws-sdk/client-s3');
   const { endpoint, credentials, concurrency = 64, requestTimeoutMs = 30_000 } = options;
   const region = options.region ?? (endpoint === undefined ? undefined : 'us-east-1');
@@ -186,6 +189,8 @@ async function openClient(
   });
   abortWaitsForKeys(client);
   digestInTurns(client, closing);
+  if (options.requestTimeoutMs === undefined && options.retry === undefined)
+    endStragglers(client.config.requestHandler, requestTimeoutMs, systemClock);
   allowSlowUploads(client.config.requestHandler, requestTimeoutMs);
   endTricklingAnswers(client.config.requestHandler, requestTimeoutMs);
   // A blob may be a page, but a range of it is a 206.

@@ -15,7 +15,7 @@ import {
   abortedError,
   addAbortListener,
   ClorthoError,
-  checkRoomForThread,
+  checkDescriptors,
   removeAbortListener,
   THREAD_CODE_MIB,
 } from '@clortho/base';
@@ -74,7 +74,7 @@ const PRELOAD = /(?:^|\s)(?:-r|--require|--import)[=\s]/;
 export const startWorker: StartWorker = (start) => {
   const url = workerUrl();
   try {
-    checkRoomForThread();
+    checkDescriptors();
     return new Worker(url, {
       name: 'clortho-lmdb',
       workerData: start,
