@@ -32,7 +32,7 @@ export interface S3ObjectStoreOptions {
   readonly concurrency?: number | undefined;
   /**
    * How long a request may wait for its answer, and a socket stay silent; 30,000 by default. Large bodies may take longer, as
-   * long as they move: those of answers by 500 bytes a second. Without this and `retry`, a read or a PUT of up to 256 KiB is repeated after
+   * long as they move: those of answers by 500 bytes a second. Without this and `retry`, a read is repeated after
    * 6 s without an answer, unless others have been slow lately.
    */
   readonly requestTimeoutMs?: number | undefined;

@@ -4,14 +4,13 @@ import { endStragglers } from '../../src/s3/stragglers.ts';
 import { bytesOf } from '../fixture.ts';
 import { testBucket } from './bucket.ts';
 
-test('a GET and a PUT that are never answered are repeated long before their time-out', async () => {
+test('a GET that is never answered is repeated long before its time-out', async () => {
   const { server, store } = await testBucket();
   await store.put('old', bytesOf('old'));
-  let unanswered = 2;
+  let unanswered = 1;
   server.faults.onRequest = () => (unanswered-- > 0 ? new Promise<never>(() => undefined) : undefined);
   const signal = AbortSignal.timeout(25_000);
-  await Promise.all([store.get('old', undefined, { signal }), store.put('new', bytesOf('new'), { signal })]);
-  expect(await store.get('new')).toEqual(bytesOf('new'));
+  expect(await store.get('old', undefined, { signal })).toEqual(bytesOf('old'));
 }, 60_000);
 
 test('requests get all their time while others are slow, or where they may need it', async () => {
@@ -24,10 +23,11 @@ test('requests get all their time while others are slow, or where they may need 
   };
   endStragglers(handler as never, 30_000, clock);
   expect(await handler.handle({ method: 'POST', ms: 1 })).toBeUndefined();
-  expect(await handler.handle({ method: 'PUT', ms: 1 }, { requestTimeout: 99_000 })).toBe(99_000);
+  expect(await handler.handle({ method: 'PUT', ms: 1 })).toBeUndefined();
   expect(await handler.handle({ method: 'GET', ms: 5999 })).toBe(6000);
   for (let request = 0; request < 10; request += 1)
     expect(await handler.handle({ method: 'GET', ms: 10_000 })).toBeUndefined();
   await clock.advance(30_000);
+  expect(await handler.handle({ method: 'GET', ms: 1 })).toBeUndefined();
   expect(await handler.handle({ method: 'GET', ms: 1 })).toBe(6000);
 });
