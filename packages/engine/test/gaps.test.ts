@@ -227,6 +227,16 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     expect(onEnd.mock.lastCall?.[0].blocksRead).toBeLessThanOrEqual(4);
   });
 
+  it('show a predicate few of the rows in a gap, also of a run with an operand', async () => {
+    await using store = await newStore({ families: { default: { statistics, merge: 'append' } } });
+    await store.write([...puts(1, ROWS), { type: 'merge', key: keyAt(0), value: 'v' }]);
+    await store.write(dels(0, ROWS));
+    await blocksUpTo(store, ROWS);
+    let shown = 0;
+    await blocksUpTo(store, ROWS, { prune: { ...prune, where: () => ++shown > 0 } });
+    expect(shown).toBeLessThan(1000);
+  });
+
   it('are few under many that touch each other, and in the past only those of its time count', async () => {
     const store = await newStore({ cacheBytes: 0 });
     const times: number[] = [];

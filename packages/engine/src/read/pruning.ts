@@ -9,7 +9,7 @@
  *
  * Invariants:
  * - When a key is shown, all that was skipped of it has been noted: every cursor has come past it by then.
- * - Nothing is skipped of a delta file with merge operands: what they come to, their own statistics do not tell.
+ * - Only gaps are skipped of a delta file with merge operands: what they come to, their own statistics do not tell.
  */
 import { compareBytes, EMPTY_BYTES, type KeyInterval, keySuccessor } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
@@ -58,9 +58,8 @@ export class Pruning {
 
   /** Returns how a cursor skips the blocks of a file. */
   optionsOf(sst: Sst, file: FileEntry): SstCursorOptions {
-    if (hasOperands(file)) return {};
     return {
-      mayMatch: this.#mayMatch,
+      mayMatch: hasOperands(file) ? undefined : this.#mayMatch,
       skips: this.#inGaps(sst, file),
       onSkip: file.tier === 'delta' ? this.#noting(sst, file) : undefined,
     };

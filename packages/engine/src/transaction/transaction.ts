@@ -43,7 +43,7 @@ export const UNCOMMITTED: number = Number.POSITIVE_INFINITY;
  * is to read ahead from one block on again.
  */
 const COVERED_ROWS_MIN = 32;
-/** So many rows beyond a limit are asked for with it: who takes row after row away meets the last one again. */
+/** So many rows beyond a limit are asked for where keys were written here: who takes row after row away meets the last one again. */
 const SPARE_ROWS = 3;
 
 /** Reads and writes that take effect together or not at all; see {@link Store.transact}. */
@@ -210,11 +210,12 @@ export class Transaction {
     const { reverse, signal } = how;
     const keys = own.keys(reverse);
     let next = keys.next().value;
+    const wanted = how.limit + (next === undefined ? 0 : SPARE_ROWS);
     let read = 0;
     for (let stored = own.undeleted(interval, reverse); stored !== undefined; ) {
       let covered = 0;
       let isLeft = false;
-      const limit = read === 0 && Number.isFinite(how.limit) ? how.limit + SPARE_ROWS : undefined;
+      const limit = read === 0 && Number.isFinite(wanted) ? wanted : undefined;
       const range = new RangeRead(family, stored, reverse);
       this.#reads.addRange(range);
       for await (const { key, value, timestamp } of this.#reader.rowsIn(this.#view, family, stored, {

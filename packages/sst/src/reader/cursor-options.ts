@@ -16,7 +16,7 @@ export interface NeededTimes {
 export interface SstCursorOptions {
   /** Blocks for whose statistics it returns `false` are passed over as if they were empty: the caller knows what that hides. */
   readonly mayMatch?: MayMatch | undefined;
-  /** Beside `mayMatch`: blocks for whose ordinals it returns `true` are passed over as well, though fetched between others where that saves a request. */
+  /** Blocks for whose ordinals it returns `true` are passed over as well, though fetched between others where that saves a request. */
   readonly skips?: ((ordinal: number) => boolean) | undefined;
   /** Is told the ordinal of every block that a move passes over, by one of these or by `asOf`. */
   readonly onSkip?: ((ordinal: number) => void) | undefined;

@@ -396,7 +396,7 @@ export class SstCursor implements BlockCursor {
   #blockBefore(asOf: number): number {
     if (this.timestamp > asOf) return this.#index.find(this.#key(), Number.POSITIVE_INFINITY);
     // The index does not tell how far operands reach, and a block that is refused hides nothing.
-    if (this.#summary.merges > 0 || this.#mayMatch !== undefined) return this.#ordinal - 1;
+    if (this.#summary.merges > 0 || (this.#mayMatch ?? this.#skips) !== undefined) return this.#ordinal - 1;
     return this.#index.find(this.#key(), asOf) + 1;
   }
 
@@ -453,10 +453,9 @@ export class SstCursor implements BlockCursor {
       const entry = ordinal - firstBlock;
       if (integerAt(minTimestamps, entry) > asOf || integerAt(maxEnds, entry) <= asOf) return false;
     }
-    if (this.#mayMatch === undefined) return true;
     // `statistics.absent?.mayContain(key)` is `undefined`, and says nothing.
     return (
-      (this.#mayMatch(this.#statistics.block(ordinal)) as unknown) !== false &&
+      (this.#mayMatch?.(this.#statistics.block(ordinal)) as unknown) !== false &&
       this.#skips?.(ordinal) !== true
     );
   }
