@@ -10,7 +10,7 @@ test('a GET that is never answered is repeated long before its time-out', async 
   let unanswered = 1;
   server.faults.onRequest = () => (unanswered-- > 0 ? new Promise<never>(() => undefined) : undefined);
   const signal = AbortSignal.timeout(25_000);
-  expect(await store.get('old', undefined, { signal })).toEqual(bytesOf('old'));
+  expect(await store.get('old', { signal })).toEqual(bytesOf('old'));
 }, 60_000);
 
 test('requests get all their time while others are slow, or where they may need it', async () => {
