@@ -92,6 +92,8 @@ export class Parts {
   readonly #stop = new AbortController();
   readonly #refresher: Refresher;
   #refreshing: Promise<void> | undefined;
+  /** The catalog lacks a family, and could not be read. */
+  #isCatalogBehind = false;
 
   /** Begins the work of the background. */
   constructor(opened: Opened) {
@@ -297,12 +299,16 @@ export class Parts {
   /** Takes in families that others have created, once there is something in them. */
   #followFamilies(before: StoreView, { shards }: StoreView): void {
     const { catalog } = this.#opened;
+    const wasBehind = this.#isCatalogBehind;
+    this.#isCatalogBehind = false;
     for (const [position, state] of shards.entries()) {
-      if (state === before.shards[position]) continue;
+      if (!wasBehind && state === before.shards[position]) continue;
       for (const number of state.files.keys()) {
         if (catalog.byNumber(number) !== undefined) continue;
-        // What fails here is tried again with the next change.
-        catalog.refresh().catch(ignoreExpected);
+        catalog.refresh().catch((error: unknown) => {
+          this.#isCatalogBehind = true;
+          ignoreExpected(error);
+        });
         return;
       }
     }

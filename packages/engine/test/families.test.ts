@@ -1,4 +1,5 @@
 /** Column families: creation, merge operators, lifetimes, logs. */
+import { ClorthoError } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import {
@@ -445,4 +446,19 @@ it('families that are created at once take a swap each', async () => {
   const before = (await store.stats()).registers.swaps;
   await Promise.all(Array.from({ length: 30 }, (_, number) => store.createFamily(`f${number}`)));
   expect((await store.stats()).registers.swaps - before).toBe(30);
+});
+
+it('a family of another handle becomes known although the catalog could not be read at first', async () => {
+  const clock = virtualClock();
+  const options = { ...newBackends(), clock, compaction: 'manual' } as const;
+  let failuresLeft = 0;
+  const registers = hookedRegisters(options.registers, (_, keys) => {
+    if (keys.includes('store') && failuresLeft-- > 0) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'away');
+  });
+  await using writer = await open('memory:', options);
+  await using follower = await open('memory:', { ...options, registers });
+  await (await writer.createFamily('f', {})).put('k', 'v');
+  failuresLeft = 2;
+  await clock.advance(10_000);
+  expect(text(await follower.get('k', { family: 'f' }))).toBe('v');
 });
