@@ -181,8 +181,10 @@ async function validateRange(
 ): Promise<void> {
   const { digest, reverse, family, interval } = range;
   const found = new RowDigest();
-  const rows = reader.rowsIn(view, family, interval, { reverse, limit: digest.rows + 1, signal });
-  for await (const { key, timestamp } of rows) found.add(key, timestamp);
+  for await (const { key, timestamp } of reader.rowsIn(view, family, interval, { reverse, signal })) {
+    found.add(key, timestamp);
+    if (found.rows > digest.rows) break;
+  }
   if (found.equals(digest)) return;
   throw conflict(`a row of a range that was read${found.rows < digest.rows ? ' is gone' : ''}`);
 }
