@@ -97,6 +97,18 @@ export interface BlockCache<V> {
    * A value may have several pins, and counts against the budget as before. To delete or to set its key ends all of them.
    */
   pin(key: number): (() => void) | undefined;
+  /** Tells whether a value is cached and no longer on probation: it was used twice, or came back soon, and outlasts values that were not. No use of it. */
+  isProtected(key: number): boolean;
+  /** Ends the probation of a cached value that is known to be wanted, so that a scan does not push it out first. It is no pin: unused, it goes in its turn. */
+  protect(key: number): void;
+  /** Returns what the values on probation weigh. It walks over them. */
+  probationBytes(): number;
+  /**
+   * Evicts values on probation, oldest first, until `bytes` of the budget are not taken by any value. Tells whether they are.
+   *
+   * @throws {ClorthoError} `CLORTHO_INVALID` if `bytes` is not a non-negative integer.
+   */
+  shed(bytes: number): boolean;
   /**
    * Lends `bytes` of the budget that no value takes, and tells whether there are so many. The loan ends before any value is evicted, or with
    * the next one that is granted: then `recall` is called, once, which must neither throw nor use the cache.
@@ -207,6 +219,13 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       flights.delete(key);
     },
     pin: (key) => resident.pin(key),
+    isProtected: (key) => resident.isProtected(key),
+    protect: (key) => resident.protect(key),
+    probationBytes: () => resident.probationBytes(),
+    shed(bytes) {
+      requireLimit('bytes', bytes);
+      return resident.shed(bytes);
+    },
     lend(bytes, recall) {
       requireLimit('bytes', bytes);
       return resident.lend(bytes, recall);

@@ -8,7 +8,8 @@
  *                                   (keys only; comes back: straight to main)
  *
  * Most blocks of a scan are touched once: they pass through the small queue and never displace what
- * point reads keep using. A hit only bumps a counter, so reading moves nothing.
+ * point reads keep using. A hit only bumps a counter, so reading moves nothing. An entry is on probation until it has earned its
+ * place in the main queue, and protected from then on: the terms of segmented LRU.
  *
  * Invariants:
  * - The weights of resident entries, and what is lent, never sum to more than `bytesMax`. Nothing is evicted while anything is lent.
@@ -40,6 +41,14 @@ export interface S3Fifo<V> {
   set(key: number, value: V, weight: number): void;
   /** Keeps the resident value from being evicted; returns what ends that, or `undefined` if there is none. */
   pin(key: number): (() => void) | undefined;
+  /** Tells whether the key has a resident value that is not on probation. */
+  isProtected(key: number): boolean;
+  /** Ends the probation of a resident value. */
+  protect(key: number): void;
+  /** Adds up what is on probation. */
+  probationBytes(): number;
+  /** Evicts what is on probation until so much is free or lent. Tells whether it is. */
+  shed(bytes: number): boolean;
   /** Lends room that is free, in place of what was lent before; `recall` is called when it is taken back. Tells whether it did. */
   lend(bytes: number, recall: () => void): boolean;
   /** Evicts down to another budget, or throws if more is pinned. */
@@ -71,6 +80,8 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
   let loan: { readonly bytes: number; readonly recall: () => void } | undefined;
 
   const residentBytes = (): number => small.bytes + main.bytes + pinned.bytes;
+
+  const isOnProbation = ({ queue, uses }: Entry<V>): boolean => queue === small && uses < USES_TO_PROMOTE;
 
   const recallLoan = (): void => {
     const ended = loan;
@@ -186,6 +197,29 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
     pin(key) {
       const entry = known.get(key);
       return entry === undefined || entry.queue === ghosts ? undefined : pin(entry);
+    },
+    isProtected(key) {
+      const entry = known.get(key);
+      return entry !== undefined && entry.queue !== ghosts && !isOnProbation(entry);
+    },
+    protect(key) {
+      const entry = known.get(key);
+      if (entry !== undefined && isOnProbation(entry)) move(entry, main);
+    },
+    probationBytes() {
+      let bytes = 0;
+      for (let entry = small.oldest; entry !== undefined; entry = entry.newer)
+        if (isOnProbation(entry)) bytes += entry.weight;
+      return bytes;
+    },
+    shed(bytes) {
+      if (main.bytes + pinned.bytes + bytes > bytesMax) return false;
+      while (residentBytes() + bytes > bytesMax) {
+        if (small.oldest === undefined) return false;
+        if (isOnProbation(small.oldest)) recallLoan();
+        evictFromSmall(small.oldest);
+      }
+      return true;
     },
     lend(bytes, recall) {
       if (residentBytes() + bytes > bytesMax) return false;

@@ -153,6 +153,32 @@ describe('any sequence of steps', () => {
     expect(() => blockCache({ bytesMax: 1, weigh: () => 1 }).lend(-1, () => undefined)).toThrow(/bytes=-1/);
   });
 
+  it('sheds values on probation alone, and makes the room if they have it', () => {
+    const kind = fc.constantFrom('set', 'set', 'set', 'get', 'get', 'protect', 'pin', 'shed');
+    const steps = fc.array(fc.record({ kind, key: fc.nat(7), weight }), { maxLength: 80, size: 'max' });
+    fc.assert(
+      fc.property(fc.nat(40), steps, (bytesMax, all) => {
+        const cache = blockCache<number>({ bytesMax, weigh: (bytes) => bytes });
+        const protectedKeys = () => [0, 1, 2, 3, 4, 5, 6, 7].filter((key) => cache.isProtected(key));
+        for (const { kind, key, weight } of all) {
+          if (kind === 'set') cache.set(key, weight);
+          else if (kind !== 'shed') cache[kind](key);
+          else {
+            const [before, kept] = [cache.stats(), protectedKeys()];
+            let isLent = cache.lend(0, () => (isLent = false));
+            const hasRoom = before.bytes - cache.probationBytes() + weight <= bytesMax;
+            expect(cache.shed(weight)).toBe(hasRoom);
+            expect(cache.stats().bytes + weight <= bytesMax).toBe(hasRoom);
+            expect(isLent).toBe(cache.stats().evictions === before.evictions);
+            expect(protectedKeys()).toEqual(kept);
+          }
+          if (kind === 'protect') expect(cache.isProtected(key)).toBe(cache.has(key));
+        }
+      }),
+    );
+    expect(() => blockCache({ bytesMax: 1, weigh: () => 1 }).shed(-1)).toThrow(/bytes=-1/);
+  });
+
   it('takes no pin from others when one is released twice', () => {
     const cache = blockCache<Block>({ bytesMax: 1, weigh: (block) => block.weight });
     cache.set(1, { serial: 1, weight: 1 });

@@ -32,7 +32,7 @@ export { BLOCKS_MAX, KEY_BYTES_MAX, RANGE_DELETES_MAX, VALUE_BYTES_MAX } from '.
 export { BLOCK, BlockMerge, KEY, MERGED, NEEDS } from './merge/block-merge.ts';
 export { type BlockMergeOptions, LANES_MAX, WINDOWS_MAX } from './merge/merge-options.ts';
 export type { BlockCache, CachePlace } from './reader/block-cache.ts';
-export type { OnProgress } from './reader/block-reader.ts';
+export type { OnLoaded, OnProgress } from './reader/block-reader.ts';
 export { checkChecksums } from './reader/check-checksums.ts';
 export type { NeededTimes, SstCursorOptions } from './reader/cursor-options.ts';
 export { fileSource } from './reader/file-source.ts';

@@ -7,13 +7,14 @@
  *         └────────────── the cache needs the memory ─────────────┘
  *
  * Each step comes after about as many searches as it costs. The table lies in memory that the block cache has no use for, and goes as soon
- * as it has: to find a row faster is not worth a request for another one.
+ * as it has: to find a row faster is not worth a request for another one. A cache that has overflowed stays full, so there blocks on probation count
+ * as of no use once hardly any has been missed for long.
  *
  * Invariants:
  * - Blocks that the cache evicted, and those of files that were forgotten, are not held.
  */
 import type { Hash64 } from '@clortho/base';
-import type { BlockCache } from '@clortho/block-cache';
+import type { BlockCache, BlockCacheStats } from '@clortho/block-cache';
 import type { FileEntry } from '@clortho/manifest';
 import type { Block } from '@clortho/sst';
 import { ROW_OVERHEAD_BYTES } from './cache-balance.ts';
@@ -41,6 +42,9 @@ const SLOTS_MIN = 4096;
 /** A table is given up for one that is so much larger. */
 const GROWTH_MIN = 1.5;
 const FILE_ROWS_MIN = 16_384;
+/** A cache has settled if, during so many searches for each of its blocks, it has evicted no more than one for so many. */
+const SETTLED_SEARCHES_PER_BLOCK = 64;
+const SETTLED_SEARCHES_PER_EVICTION = 4096;
 
 /** The mark of a row: the tick in which it was found last, and whether it was shortly before that as well. */
 const TICK = 0xff;
@@ -66,6 +70,8 @@ export class HashIndex {
   readonly #patience = new Map<number, number>();
   /** How many rows the searches since the last block have paid for. */
   #credit = 0;
+  /** The counts when it was last looked whether the cache has settled. */
+  #looked = { searches: 0, evictions: 0 };
 
   /** Indexes nothing yet, and takes no memory. */
   constructor(cache: BlockCache<Block>) {
@@ -129,14 +135,26 @@ export class HashIndex {
 
   /** Begins anew, with a table for as many rows as the cache has if all blocks are like this one, if that is a better one. */
   #renew(block: Block): void {
-    const { bytes, bytesMax } = this.#cache.stats();
+    const stats = this.#cache.stats();
+    const { bytesMax } = stats;
+    const bytes = stats.bytes - (this.#hasSettled(stats) ? this.#cache.probationBytes() : 0);
     const wanted = Math.max(SLOTS_MIN, (SLOTS_PER_ROW * bytes * block.rows) / block.weight);
     // Half is left for blocks to come, which would take all of it back.
     const slots = Math.floor(Math.min(wanted, SLOTS_MAX, (bytesMax - bytes) / 2 / SLOT_BYTES));
     const isBetter = slots >= SLOTS_MIN && (slots >= GROWTH_MIN * this.places.slots || this.places.isSpent);
     if (!isBetter || this.#searches < this.#patienceFor(slots)) return;
     this.clear(); // The last one goes for this one, not for blocks.
+    this.#cache.shed(2 * slots * SLOT_BYTES);
     if (this.#cache.lend(slots * SLOT_BYTES, () => this.#giveBack())) this.places = new RowPlaces(slots);
+  }
+
+  /** Says yes once for each stretch of searches at most, and never of a cache that all has fitted into. */
+  #hasSettled({ entries, evictions }: BlockCacheStats): boolean {
+    const searches = this.#searches - this.#looked.searches;
+    if (searches < SETTLED_SEARCHES_PER_BLOCK * entries) return false;
+    const evicted = evictions - this.#looked.evictions;
+    this.#looked = { searches: this.#searches, evictions };
+    return evictions > 0 && evicted * SETTLED_SEARCHES_PER_EVICTION <= searches;
   }
 
   #patienceFor(slots: number): number {
@@ -152,6 +170,7 @@ export class HashIndex {
     );
     this.#hitsBefore = this.#hits;
     this.#searches = 0;
+    this.#looked.searches = 0;
     this.clear();
   }
 }

@@ -8,6 +8,7 @@
  *
  * Invariants:
  * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
+ * - They are protected where that block was: a merge does not leave what is hot to the next scan.
  * - They are indexed, too, where most rows of the inputs were: output by output until a reader has fetched a block itself, then after all blocks.
  * - Inputs go early where memory is tight: they are not worth another block, nor the index.
  * - No request leaves this machine for them. Outputs that lie on it are read again; others are held from their upload until the blocks are
@@ -34,11 +35,20 @@ interface Blocks {
   end: number;
 }
 
+/** How a key is cached. */
+type Rank = 'absent' | 'probation' | 'protected';
+
+/** What is to be cached of an output. */
+interface Inheritance {
+  readonly wanted: readonly Blocks[];
+  /** The ordinals of those that are to be protected. */
+  readonly hot: ReadonlySet<number>;
+}
+
 /** An output whose blocks are wanted. */
-interface Heir {
+interface Heir extends Inheritance {
   readonly file: FileEntry;
   readonly sst: Sst;
-  readonly wanted: readonly Blocks[];
   readonly release: () => void;
 }
 
@@ -81,11 +91,11 @@ export class Succession {
     const opened = await (bytes === undefined ? this.#openStored(file) : tables.openWritten(file, bytes));
     if (opened === undefined) return false;
     const { sst, release } = opened;
-    const wanted = await this.#wantedOf(sst, file.blocks);
+    const { wanted, hot } = await this.#inheritanceOf(sst, file.blocks);
     if (this.#isOver) tables.forget([file]);
     else this.#opened.push(file);
     const isHeir = wanted.length > 0 && !this.#isOver;
-    if (isHeir) this.#heirs.push({ file, sst, wanted, release });
+    if (isHeir) this.#heirs.push({ file, sst, wanted, hot, release });
     if (isHeir && heldBytes > 0) return true;
     release();
     this.#heldBytes -= heldBytes;
@@ -152,7 +162,8 @@ export class Succession {
   /** Returns how many of the wanted blocks it has not decoded itself. */
   async #load(heir: Heir, pace: Pace, signal: AbortSignal): Promise<number> {
     let left = heir.wanted.reduce((sum, { first, end }) => sum + end - first, 0);
-    const onBlock = (): Promise<void> | undefined => {
+    const onBlock = (_: number, ordinal: number): Promise<void> | undefined => {
+      if (heir.hot.has(ordinal)) this.#tables.protect(heir.file, ordinal);
       left -= 1;
       return pace.step();
     };
@@ -162,6 +173,8 @@ export class Succession {
     };
     for (const { first, end } of heir.wanted)
       if (claim()) await heir.sst.loadBlocks(first, end, claim, signal, onBlock);
+    // Readers may have loaded some.
+    for (const ordinal of heir.hot) this.#tables.protect(heir.file, ordinal);
     return left;
   }
 
@@ -180,33 +193,41 @@ export class Succession {
     return !signal.aborted && this.#tables.get(file) === sst;
   }
 
-  async #wantedOf(sst: Sst, blocks: number): Promise<readonly Blocks[]> {
+  async #inheritanceOf(sst: Sst, blocks: number): Promise<Inheritance> {
     const wanted: Blocks[] = [];
+    const hot = new Set<number>();
     const pace = new Pace(this.#clock, 16, SLICE_MS);
     for (let ordinal = 0; ordinal < blocks && !this.#isOver; ordinal += 1) {
-      if (this.#isCached(sst.firstKeyOf(ordinal))) {
+      const rank = this.#rankOf(sst.firstKeyOf(ordinal));
+      if (rank === 'protected') hot.add(ordinal);
+      if (rank !== 'absent') {
         const last = wanted.at(-1);
         if (last?.end === ordinal) last.end += 1;
         else wanted.push({ first: ordinal, end: ordinal + 1 });
       }
       if (pace.isDue()) await pace.pause();
     }
-    return wanted;
+    return { wanted, hot };
   }
 
   /** Asks the largest run that was read where the key is. Current says no where it was not: a block of delta may span many of its own. */
-  #isCached(key: Uint8Array): boolean {
+  #rankOf(key: Uint8Array): Rank {
     for (const run of this.#runs) {
       let isCold = false;
       for (const file of run) {
         if (!holdsKey(file, key)) continue;
         const sst = this.#tables.isRead(file) ? this.#tables.get(file) : undefined;
         if (sst === undefined) isCold ||= file.tier === 'current';
-        else if (spans(sst, key)) return sst.isCached(key);
+        else if (spans(sst, key)) return this.#rankIn(file, sst, key);
       }
-      if (isCold) return false;
+      if (isCold) return 'absent';
     }
-    return false;
+    return 'absent';
+  }
+
+  #rankIn(file: CompactionFile, sst: Sst, key: Uint8Array): Rank {
+    if (!sst.isCached(key)) return 'absent';
+    return this.#tables.isProtected(file, sst.blockOf(key)) ? 'protected' : 'probation';
   }
 }
 

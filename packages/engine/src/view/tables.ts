@@ -151,6 +151,11 @@ export class Tables implements Shareholder {
     return this.blockRoom - this.index.stats.bytes < TIGHT_FRACTION * this.#context.cacheBytes;
   }
 
+  /** Makes room for a block at the cost of those on probation. Tells whether there is. */
+  shed(weight: number): boolean {
+    return this.#blocks.shed(weight);
+  }
+
   /** Gives the block cache so many shares. */
   resize(shares: number): void {
     this.#blocks.resize(this.#bytesOf(shares));
@@ -358,6 +363,19 @@ export class Tables implements Shareholder {
       written = undefined;
     };
     return { sst, release };
+  }
+
+  /** Tells whether a block of a file is cached, and outlasts those of a scan. */
+  isProtected({ id }: Pick<FileEntry, 'id'>, ordinal: number): boolean {
+    const number = this.#numbers.get(id);
+    return number !== undefined && this.#blocks.isProtected(number + ordinal);
+  }
+
+  /** Makes it so for those of the blocks `[first, end)` that are cached. */
+  protect({ id }: FileEntry, first: number, end: number = first + 1): void {
+    const number = this.#numbers.get(id);
+    if (number === undefined) return;
+    for (let ordinal = first; ordinal < end; ordinal += 1) this.#blocks.protect(number + ordinal);
   }
 
   /** Offers a block of a file to the index, if it is in the cache. */

@@ -6,7 +6,8 @@
  *
  * Invariants:
  * - Nothing is pushed out to make room: warming stops before a budget is full, tails, blocks and disk each for itself. But for what
- *   other processes left on disk and this one never asked for.
+ *   other processes left on disk and this one never asked for, and blocks on probation, which any read would push out.
+ * - Blocks that were warmed are protected: from scans, and from further warming.
  * - A call waits for those that are loading some of its keys from a file, and finds what they have fetched.
  * - Files that vanish meanwhile are looked up again in a newer view, like those of a read.
  */
@@ -17,6 +18,7 @@ import {
   intersectIntervals,
   isEmptyInterval,
   type KeyInterval,
+  type Steps,
   throwIfAborted,
 } from '@clortho/base';
 import { type FileEntry, NO_FILES } from '@clortho/manifest';
@@ -81,7 +83,7 @@ async function warmFiles(
   let isMemoryFull = false;
   /** Of the room that there is now: reads, and other calls, fill it as well. */
   const claimMemory = (weight: number): boolean => {
-    isMemoryFull ||= weight > tables.blockRoom;
+    isMemoryFull ||= !tables.shed(weight);
     return !isMemoryFull;
   };
   const bringToDisk = async (file: FileEntry): Promise<number> => {
@@ -99,8 +101,16 @@ async function warmFiles(
   const bringToMemory = async (file: FileEntry): Promise<number> => {
     if (!tables.hasRoomFor(file)) return 0;
     const sst = await tables.open(file, signal);
-    const load = async (): Promise<number> =>
-      claimMemory(1) ? sst.load(interval.start, interval.end, claimMemory, signal, () => pace.step()) : 0;
+    const blocks = sst.blocksWithin(interval.start, interval.end);
+    const onLoaded = (_: number, ordinal: number): unknown => {
+      tables.protect(file, ordinal);
+      return pace.step();
+    };
+    const load = async (): Promise<number> => {
+      const loaded = claimMemory(1) ? await sst.loadBlocks(...blocks, claimMemory, signal, onLoaded) : 0;
+      tables.protect(file, ...blocks); // Readers may have loaded some.
+      return loaded;
+    };
     return afterOthers(sst, interval, load, signal);
   };
 
@@ -122,6 +132,7 @@ async function warmFiles(
       });
     const fitting = Math.floor((IN_VAIN_FRACTION * (onDisk ? diskRoom : tables.blockRoom)) / SMALL_BYTES_MAX);
     try {
+      if (!onDisk) await pace.run(protectCached(tables, todo, interval));
       await bringAll(todo.filter(isSmall), Math.max(FILES_AT_ONCE, Math.min(SMALL_FILES_AT_ONCE, fitting)));
       await bringAll(
         todo.filter((file) => !isSmall(file)),
@@ -131,6 +142,19 @@ async function warmFiles(
     } catch (error) {
       view = await viewAfter(source, error, view, restarts, signal);
     }
+  }
+}
+
+/** Keeps what is there of a range from making room for the rest of it. */
+function* protectCached(
+  tables: Tables,
+  files: readonly FileEntry[],
+  { start, end }: KeyInterval,
+): Steps<void> {
+  for (const file of files) {
+    const sst = tables.isRead(file) ? tables.get(file) : undefined;
+    if (sst !== undefined) tables.protect(file, ...sst.blocksWithin(start, end));
+    yield;
   }
 }
 

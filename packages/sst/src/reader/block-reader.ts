@@ -30,6 +30,9 @@ export type FileBytes = { readonly source: SstSource } | { readonly whole: Uint8
 /** Hears after each block how many bytes are done. A promise that it returns is waited for: so it can let the event loop turn. */
 export type OnProgress = (bytes: number) => unknown;
 
+/** As {@link OnProgress}, and hears which block the cache was just given. */
+export type OnLoaded = (bytes: number, ordinal: number) => unknown;
+
 /** Loads and decodes the blocks of one file. */
 export class BlockReader {
   readonly #tail: Tail;
@@ -201,7 +204,7 @@ export class BlockReader {
     end: number,
     claim: (weight: number) => boolean,
     signal: AbortSignal | undefined,
-    onProgress: OnProgress | undefined,
+    onProgress: OnLoaded | undefined,
   ): Promise<number> {
     if (this.#whole !== undefined || this.#cache === undefined) return 0;
     const { index } = this.#tail;
@@ -222,7 +225,7 @@ export class BlockReader {
         if (!claim(block.weight)) return loaded;
         this.#cache.set(this.#firstCacheKey + at, block);
         loaded += index.endAt(at) - index.offsetAt(at);
-        await onProgress?.(loaded);
+        await onProgress?.(loaded, at);
       }
     }
     return loaded;

@@ -18,7 +18,7 @@ import { BLOCK_BYTES_MAX } from '../limits.ts';
 import { BLOCKED, END, type RangeDelete, ROW, type Row, type RowPosition, type Step } from '../row.ts';
 import { type SstSummary, summaryOf } from '../summary.ts';
 import type { CachePlace } from './block-cache.ts';
-import { BlockReader, type FileBytes, type OnProgress } from './block-reader.ts';
+import { BlockReader, type FileBytes, type OnLoaded, type OnProgress } from './block-reader.ts';
 import type { SstCursorOptions } from './cursor-options.ts';
 import { fileSource } from './file-source.ts';
 import type { FoundRow } from './found-row.ts';
@@ -306,9 +306,14 @@ export class Sst {
     this.#blocks.warm(bytes, first, end);
   }
 
-  /** Tells whether the block that may hold the oldest version of a key is in the cache, without using it. */
+  /** Returns the ordinal of the block that may hold the oldest version of a key; -1 for a key before all. */
+  blockOf(key: Uint8Array): number {
+    return this.#tail.index.find(key, 0);
+  }
+
+  /** Tells whether that block is in the cache, without using it. */
   isCached(key: Uint8Array): boolean {
-    const ordinal = this.#tail.index.find(key, 0);
+    const ordinal = this.blockOf(key);
     return ordinal >= 0 && this.#blocks.isCached(ordinal);
   }
 
@@ -328,7 +333,7 @@ export class Sst {
     end: Uint8Array | undefined,
   ): { readonly offset: number; readonly bytes: number } {
     const { index } = this.#tail;
-    const [first, stop] = this.#blocksWithin(start, end);
+    const [first, stop] = this.blocksWithin(start, end);
     if (first >= stop) return { offset: 0, bytes: 0 };
     const offset = index.offsetAt(first);
     return { offset, bytes: index.endAt(stop - 1) - offset };
@@ -346,9 +351,9 @@ export class Sst {
     end: Uint8Array | undefined,
     claim: (weight: number) => boolean,
     signal?: AbortSignal,
-    onProgress?: OnProgress,
+    onProgress?: OnLoaded,
   ): Promise<number> {
-    return this.loadBlocks(...this.#blocksWithin(start, end), claim, signal, onProgress);
+    return this.loadBlocks(...this.blocksWithin(start, end), claim, signal, onProgress);
   }
 
   /** As {@link load}, for those of the blocks `[first, end)` that the file has. */
@@ -357,7 +362,7 @@ export class Sst {
     end: number,
     claim: (weight: number) => boolean,
     signal?: AbortSignal,
-    onProgress?: OnProgress,
+    onProgress?: OnLoaded,
   ): Promise<number> {
     const last = Math.min(end, this.#tail.index.blocks);
     return this.#blocks.loadAll(Math.max(0, first), last, claim, signal, onProgress);
@@ -408,7 +413,8 @@ export class Sst {
     });
   }
 
-  #blocksWithin(start: Uint8Array, end: Uint8Array | undefined): [first: number, end: number] {
+  /** Returns the ordinals `[first, end)` of the blocks that may hold keys of `[start, end)`. */
+  blocksWithin(start: Uint8Array, end: Uint8Array | undefined): [first: number, end: number] {
     const { index } = this.#tail;
     const first = Math.max(0, index.find(start, Number.POSITIVE_INFINITY));
     return [first, end === undefined ? index.blocks : index.find(end, Number.POSITIVE_INFINITY) + 1];

@@ -1,0 +1,111 @@
+/** A block cache that has overflowed, as that of any store which is open for long: what a scan leaves there yields to what is wanted. */
+import { expect, it, onTestFinished } from 'vitest';
+import { type KeyRange, type OpenOptions, open } from '../src/index.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
+import { noise } from './support/noise.ts';
+
+const MIB = 1024 * 1024;
+const ROWS = 40_000;
+const HOT_ROWS = 4000;
+
+const keyOf = (row: number): string => `k${String(row).padStart(6, '0')}`;
+const HOT = { lt: keyOf(HOT_ROWS) };
+const COLD = { gte: keyOf(2 * HOT_ROWS) };
+
+/** Returns a store that has read nothing yet, of more than twice its cache. */
+async function newScene() {
+  const backends = newBackends();
+  const options: OpenOptions = {
+    ...backends,
+    compaction: 'manual',
+    cacheBytes: 2 * MIB,
+    tableBytes: MIB,
+    tuning: { threads: 0, blockBytes: 8192 },
+  };
+  await using writer = await open('memory:', options);
+  await writer.write(
+    Array.from({ length: ROWS }, (_, row) => ({ type: 'put', key: keyOf(row), value: noise(row, 100) })),
+  );
+  await writer.compact();
+  const objects = hookedObjects(backends.objects, () => undefined);
+  const store = await open('memory:', { ...options, objects });
+  onTestFinished(() => store.close());
+  const getsOf = async (work: () => Promise<unknown>): Promise<number> => {
+    const { gets } = objects.counters;
+    await work();
+    return objects.counters.gets - gets;
+  };
+  const scan = (range: KeyRange) =>
+    getsOf(async () => {
+      for await (const chunk of store.scan(range).chunks()) expect(chunk).toBeDefined();
+    });
+  const readHot = () =>
+    getsOf(async () => {
+      for (let at = 0; at < HOT_ROWS; at += 1) await store.get(keyOf((at * 7919) % HOT_ROWS));
+    });
+  const merge = async (): Promise<void> => {
+    await store.put(keyOf(0), noise(1, 100));
+    expect((await store.compact()).bytesRead).toBeGreaterThan(MIB);
+  };
+  return { store, scan, readHot, merge };
+}
+
+it('hot blocks outlast a scan that follows their merges', async () => {
+  const { scan, readHot, merge } = await newScene();
+  await readHot();
+  for (let round = 0; round < 3; round += 1) {
+    await merge();
+    await scan(COLD);
+  }
+  expect(await readHot()).toBe(0);
+});
+
+it('blocks that were warmed outlast a scan', async () => {
+  const { store, scan, readHot } = await newScene();
+  await store.warm(HOT);
+  await scan(COLD);
+  expect(await readHot()).toBe(0);
+});
+
+it.each([false, true])(
+  'warming takes the place of what a scan has left, merged since: %s',
+  async (isMerged) => {
+    const { store, scan, readHot, merge } = await newScene();
+    await scan(COLD);
+    if (isMerged) await merge();
+    await store.warm(HOT);
+    expect(await readHot()).toBe(0);
+  },
+);
+
+it('warming leaves hot blocks, and those of its own range', async () => {
+  const { store, scan, readHot } = await newScene();
+  await readHot();
+  await scan(COLD);
+  const { evictions } = (await store.stats()).blockCache;
+  await store.warm(COLD);
+  expect((await store.stats()).blockCache.evictions).toBe(evictions);
+  expect(await readHot()).toBe(0);
+});
+
+it('the hash index comes back after a scan, and costs no hot block', async () => {
+  const { store, scan, readHot } = await newScene();
+  await readHot();
+  await scan(COLD);
+  expect((await store.stats()).hashIndex.rows).toBe(0);
+  for (let round = 0; round < 20; round += 1) expect(await readHot()).toBe(0);
+  const { hashIndex, blockCache } = await store.stats();
+  expect(hashIndex.rows).toBeGreaterThan(0.9 * HOT_ROWS);
+  expect(hashIndex.bytes + blockCache.bytes).toBeLessThanOrEqual(blockCache.bytesMax);
+});
+
+it('no block yields to the hash index where all that was read has fitted', async () => {
+  const { store, scan, readHot } = await newScene();
+  for (let row = 0, room = MIB; room > MIB / 16; row += 200) {
+    await scan({ gte: keyOf(row), lt: keyOf(row + 200) });
+    const { bytes, bytesMax } = (await store.stats()).blockCache;
+    room = bytesMax - bytes;
+  }
+  for (let round = 0; round < 20; round += 1) await readHot();
+  expect((await store.stats()).blockCache.evictions).toBe(0);
+});
