@@ -26,13 +26,13 @@ const TIME_CHARS = 10;
 const EPOCH_MS_MAX: number = 2 ** 48 - 1;
 const PATTERN = /^[0-7][0-9A-HJKMNP-TV-Z]{25}$/;
 
-/** Mints ids in increasing order. */
+/** Mints ids. */
 export interface IdSource {
-  /** Returns an id above every earlier one of this source and above `floor`. */
+  /** Returns a new id above `floor`. */
   mint(floor?: string): string;
 }
 
-/** Returns a source of ids over the given clock and randomness. */
+/** Returns a source of strictly increasing ids over the given clock and randomness. */
 export function idSource(clock: Clock, random: Random): IdSource {
   const fresh = (epochMs: number): string => {
     let id = encodeTime(epochMs);

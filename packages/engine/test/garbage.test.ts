@@ -17,6 +17,20 @@ async function liveObjects(store: Store): Promise<string[]> {
 }
 
 describe('gc', () => {
+  it('deletes what is written after a clock that was ahead has been set right', async () => {
+    const [clock, dayUs] = [virtualClock(), 86_400_000_000];
+    await using store = await open('memory:', { ...quiet, ...newBackends(), clock });
+    clock.shiftNow(dayUs);
+    await store.put('key', 'ahead');
+    clock.shiftNow(-dayUs);
+    for (let index = 0; index < 10; index += 1) await store.put('key', `${index}`);
+    await store.compact();
+    const collect = () => clock.advance(1000).then(() => store.gc());
+    await collect();
+    expect((await collect()).objectsWaiting).toBe(1);
+    expect(text(await store.get('key'))).toBe('9');
+  });
+
   it('deletes what compaction replaced, after one pass of grace, and keeps what is live', async () => {
     const clock = virtualClock();
     const backends = newBackends();

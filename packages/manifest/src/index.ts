@@ -85,3 +85,4 @@ export {
 } from './shard-state.ts';
 export { SPLIT_KEY_BYTES_MAX, splitShard, type VersionedShardMap } from './split-shard.ts';
 export { swapHeads } from './swap-heads.ts';
+export { type NewObject, uploadHedge, uploadObject } from './upload.ts';

@@ -1,6 +1,6 @@
 /** What the protocols of the manifest take from outside. */
 import type { Clock, IdSource, Random } from '@clortho/base';
-import type { ObjectStore } from '@clortho/object-store';
+import type { Hedge, ObjectStore } from '@clortho/object-store';
 import type { RegisterStore } from '@clortho/registers';
 import type { BackgroundFolds } from './background-folds.ts';
 
@@ -17,4 +17,6 @@ export interface ManifestContext {
   readonly tailEditsMax?: number | undefined;
   /** With these, changes go on while a tail is folded; without, the change that finds it due waits. Whoever made them closes them. */
   readonly folds?: BackgroundFolds | undefined;
+  /** With this, of `uploadHedge`, an upload that is not answered is made again under another id. */
+  readonly uploads?: Hedge | undefined;
 }

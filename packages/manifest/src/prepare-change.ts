@@ -21,6 +21,7 @@ import type { ManifestContext } from './manifest-context.ts';
 import { segmentKey, segmentSize } from './segment.ts';
 import { applyChange, type ShardFiles } from './shard-files.ts';
 import { headKey, loadSegment, type ShardState, VanishedSegment } from './shard-state.ts';
+import { uploadObject } from './upload.ts';
 
 /** A head ready to be swapped in. */
 export interface PreparedChange {
@@ -168,8 +169,12 @@ async function foldTail(
   const { segment, kept } = await planFold(head, (reference) =>
     loadSegment(context.objects, head, reference, signal),
   ).catch((error: unknown) => explainVanished(context, head.shard, version, error, signal));
-  const id = context.ids.mint(head.gcFloor);
-  await context.objects.put(segmentKey(id), encodeSegment(head.store, head.shard, segment), { signal });
+  const bytes = encodeSegment(head.store, head.shard, segment);
+  const id = await uploadObject(
+    context,
+    { id: context.ids.mint(head.gcFloor), keyOf: segmentKey, bytes },
+    signal,
+  );
   const reference = { id, from: segment.from, to: segment.to, size: segmentSize(segment) };
   const stillFolded = new Map<string, ShardFiles>([[id, files]]);
   for (const { id } of kept) {

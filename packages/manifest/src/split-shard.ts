@@ -26,6 +26,7 @@ import { allFiles, applyChange } from './shard-files.ts';
 import { encodeShardMap, SHARD_MAP_KEY, type ShardMap } from './shard-map.ts';
 import type { ShardState } from './shard-state.ts';
 import { swapHeads } from './swap-heads.ts';
+import { uploadObject } from './upload.ts';
 
 /** A shard map and the version of its register. */
 export interface VersionedShardMap {
@@ -76,7 +77,7 @@ export async function splitShard(
 
 /** Uploads the checkpoint of a child and returns its first head, which replaces nothing. */
 async function prepareChild(
-  { objects, ids }: ManifestContext,
+  context: ManifestContext,
   { head: parent, files }: ShardState,
   shard: number,
   token: string,
@@ -84,8 +85,8 @@ async function prepareChild(
 ): Promise<PreparedChange> {
   const added = [...allFiles(files)].flatMap((file) => clipFile(file, bounds) ?? []);
   const segment: Segment = { from: 0, to: 1, added, removed: [], tokens: [token] };
-  const id = ids.mint(parent.gcFloor);
-  await objects.put(segmentKey(id), encodeSegment(parent.store, shard, segment));
+  const bytes = encodeSegment(parent.store, shard, segment);
+  const id = await uploadObject(context, { id: context.ids.mint(parent.gcFloor), keyOf: segmentKey, bytes });
   const head: Head = {
     ...parent,
     shard,

@@ -6,7 +6,7 @@
  *   uploaded again.
  */
 import type { Steps } from '@clortho/base';
-import { type FileEntry, fileWith, type ManifestContext, objectKey } from '@clortho/manifest';
+import { type FileEntry, fileWith, type ManifestContext, objectKey, uploadObject } from '@clortho/manifest';
 import type { KnownRows } from '../read/known-rows.ts';
 import { type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -87,11 +87,12 @@ export class Uploader {
 
   /** Uploads a file, unless it travels in a head. */
   async #put(file: EncodedRows, floor: string, isInHead: boolean): Promise<Upload> {
-    const { ids, objects } = this.#context.manifest;
-    const entry = file.entry(ids.mint(floor));
-    if (isInHead) return { file, entry: fileWith(entry, { content: file.bytes }) };
-    await objects.put(objectKey(entry.id), file.bytes, { signal: this.#abandoned });
-    return { file, entry };
+    const { manifest } = this.#context;
+    const { bytes } = file;
+    const id = manifest.ids.mint(floor);
+    if (isInHead) return { file, entry: fileWith(file.entry(id), { content: bytes }) };
+    const stored = await uploadObject(manifest, { id, keyOf: objectKey, bytes }, this.#abandoned);
+    return { file, entry: file.entry(stored) };
   }
 }
 

@@ -34,6 +34,7 @@ import {
   type ManifestContext,
   mintToken,
   NO_FILES,
+  objectKey,
   type ShardState,
   shortenUpper,
   type Tier,
@@ -113,7 +114,8 @@ export async function runMerge(
     if (isWanted(file.tier) && context.tables.wouldKeep(file, bytesOf(kept), plan.inputs)) return undefined;
     const draft = await manifest.objects.draft?.();
     if (draft === undefined) return undefined;
-    const publish = (key: string): Promise<void> => draft.publish(key, file.bytes, { signal });
+    const publish = (id: string): Promise<string> =>
+      draft.publish(objectKey(id), file.bytes, { signal }).then(() => id);
     const emit = async (footer: Uint8Array): Promise<void> => {
       await spend(file.bytes, signal);
       const entry = await outputs.addBy(publish, footer, (id) => entryOf(output, family, id), signal);

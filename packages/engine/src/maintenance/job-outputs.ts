@@ -21,6 +21,7 @@ import {
   type ManifestContext,
   objectKey,
   onceMoreIfDamaged,
+  uploadObject,
 } from '@clortho/manifest';
 import { checkChecksums, FOOTER_BYTES } from '@clortho/sst';
 import { Pace } from '../pace.ts';
@@ -60,20 +61,21 @@ export class JobOutputs {
 
   /** Uploads a file, unless its entry has its content, and returns it as it is listed first. */
   add(bytes: Uint8Array, entryOf: EntryOf, signal: AbortSignal): Promise<FileEntry> {
-    const put = (key: string): Promise<void> => this.#manifest.objects.put(key, bytes, { signal });
+    const put = (id: string): Promise<string> =>
+      uploadObject(this.#manifest, { id, keyOf: objectKey, bytes }, signal);
     return this.addBy(put, copyBytes(bytes.subarray(-FOOTER_BYTES)), entryOf, signal);
   }
 
-  /** As {@link add}, of a file that ends with `footer`, and that `put` stores under a key. */
+  /** As {@link add}, of a file that ends with `footer`, and that `put` stores under the id that it returns: the one given, or a later one. */
   async addBy(
-    put: (key: string) => Promise<void>,
+    put: (id: string) => Promise<string>,
     footer: Uint8Array,
     entryOf: EntryOf,
     signal: AbortSignal,
   ): Promise<FileEntry> {
     const floor = this.#floor();
-    const entry = entryOf(this.#manifest.ids.mint(floor));
-    if (entry.content === undefined) await put(objectKey(entry.id));
+    const first = entryOf(this.#manifest.ids.mint(floor));
+    const entry = first.content === undefined ? fileWith(first, { id: await put(first.id) }) : first;
     await this.#inOrder.run(async () => {
       this.#outputs = [...this.#outputs, { entry, floor, footer }];
     });
@@ -120,12 +122,13 @@ export class JobOutputs {
 
   async #copy(output: Output, floor: string, signal: AbortSignal | undefined): Promise<FileEntry> {
     const { entry } = output;
-    const { ids, objects } = this.#manifest;
-    const id = ids.mint(floor);
+    const id = this.#manifest.ids.mint(floor);
     if (entry.content !== undefined) return fileWith(entry, { id });
     try {
       const bytes = await onceMoreIfDamaged(() => this.#readBack(output, signal));
-      await objects.put(objectKey(id), bytes, { signal });
+      return fileWith(entry, {
+        id: await uploadObject(this.#manifest, { id, keyOf: objectKey, bytes }, signal),
+      });
     } catch (error) {
       if (!isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw error;
       const problem = 'garbage collection overtook a merge, which takes longer than two of its passes';
@@ -133,7 +136,6 @@ export class JobOutputs {
         cause: error,
       });
     }
-    return fileWith(entry, { id });
   }
 
   async #readBack({ entry, footer }: Output, signal: AbortSignal | undefined): Promise<Uint8Array> {

@@ -3,7 +3,6 @@ import {
   abortable,
   ClorthoError,
   equalBytes,
-  idSource,
   isClorthoError,
   type Random,
   systemClock,
@@ -16,6 +15,7 @@ import {
   type ManifestContext,
   SHARD_MAP_KEY,
   type ShardMap,
+  uploadHedge,
 } from '@clortho/manifest';
 import type { Register } from '@clortho/registers';
 import { Catalog } from '../catalog/catalog.ts';
@@ -33,6 +33,7 @@ import { checkOptions } from './check-options.ts';
 import { checkNewStore, createStore, splitKeys } from './create-store.ts';
 import { openCacheOf } from './open-disk-cache.ts';
 import { ownedLocation, ownedOptions } from './owned-options.ts';
+import { presentIds } from './present-ids.ts';
 import { parseStoreUrl, type StoreLocation } from './url.ts';
 
 /**
@@ -146,7 +147,7 @@ async function openOn(
 ): Promise<Store> {
   const { registers, objects } = backends;
   const { clock } = metrics;
-  const ids = idSource(clock, random);
+  const ids = presentIds(clock, random);
   let found = known;
   if (found === undefined) {
     await reached;
@@ -170,6 +171,7 @@ async function openOn(
     ids,
     tailEditsMax,
     folds: new BackgroundFolds(),
+    uploads: uploadHedge(clock),
   };
   const catalog = await Catalog.of(registers, objects.name, found.record, options.families ?? {});
   // The heads are read first: nothing is added to a store that cannot be opened.

@@ -16,6 +16,7 @@ import {
   type Pin,
   pinObjectKey,
   settledTimestamp,
+  uploadObject,
 } from '@clortho/manifest';
 import type { Bytes, HistoryEntry, HistoryOptions, OwnBytes, ReadOptions, ScanOptions } from '../api.ts';
 import { owned } from '../input/bytes.ts';
@@ -58,10 +59,14 @@ export class Snapshot {
       // Not beyond now: a commit of a process whose clock runs ahead must not carry all shards along.
       const limit = context.reader.time === 'clock' ? context.reader.clock.now() : Number.MAX_SAFE_INTEGER;
       const newest = (await settle?.(Math.min(newestCommit(known), limit))) ?? known;
-      const id = manifest.ids.mint(gcFloorOf(newest));
       const heads = newest.shards.map((state) => encodeHead(state.head));
       throwIfAborted(signal);
-      await manifest.objects.put(pinObjectKey(id), encodePinObject(heads), { signal });
+      const object = {
+        id: manifest.ids.mint(gcFloorOf(newest)),
+        keyOf: pinObjectKey,
+        bytes: encodePinObject(heads),
+      };
+      const id = await uploadObject(manifest, object, signal);
       const times = newest.shards.map(({ head }) => [head.shard, settledTimestamp(head)] as const);
       return { view: newest, pin: { id, times } };
     });

@@ -9,9 +9,9 @@
  */
 import { systemClock, systemRandom } from '@clortho/base';
 import { storeOver, zeroCounters } from '../backend/object-backend.ts';
+import { hedge } from '../hedge.ts';
 import type { ObjectStore } from '../object-store.ts';
 import { withPrefix } from '../with-prefix.ts';
-import { hedge } from './hedge.ts';
 import { s3Connection } from './s3-connection.ts';
 import { deleteKeys } from './s3-delete.ts';
 import { MULTIPART_ABOVE_BYTES, putMultipart } from './s3-multipart.ts';

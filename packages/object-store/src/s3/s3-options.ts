@@ -1,6 +1,6 @@
 /** What an S3 store needs to know, and its defaults. */
 import type { Clock, Random, RetryPolicy } from '@clortho/base';
-import type { HedgeOptions } from './hedge.ts';
+import type { HedgeOptions } from '../hedge.ts';
 
 /** Keys of an S3 account. */
 export interface S3Credentials {

@@ -1,8 +1,8 @@
 import { type Clock, systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { expect, test, vi } from 'vitest';
+import { type HedgedSend, type HedgeOptions, hedge } from '../../src/hedge.ts';
 import type { ObjectCounters } from '../../src/index.ts';
-import { type HedgedSend, type HedgeOptions, hedge } from '../../src/s3/hedge.ts';
 import { bytesOf, failure } from '../fixture.ts';
 import { testBucket } from './bucket.ts';
 

@@ -15,7 +15,7 @@
  * - A request fails only if both fail, and then as the first did.
  */
 import { type Clock, withEither } from '@clortho/base';
-import type { ObjectCounters } from '../object-store.ts';
+import type { ObjectCounters } from './object-store.ts';
 
 /** When to send a second request. */
 export interface HedgeOptions {
@@ -55,11 +55,12 @@ const BUDGET_MAX = 10;
 /** Why the rest is aborted. Without a reason, each abort makes an error. */
 const ANSWERED = 'the request has ended';
 
-/** Returns a hedge that counts its requests in `counters`. */
+/** Returns a hedge that counts its requests in `counters`, and waits `slack` times the quantile. */
 export function hedge(
   { quantile = QUANTILE, delayMsMin = DELAY_MS_MIN }: HedgeOptions,
   clock: Clock,
-  counters: ObjectCounters,
+  counters: Pick<ObjectCounters, 'hedges' | 'hedgesWon'>,
+  slack = 1,
 ): Hedge {
   const bySize = new Map<number, Durations>();
   let budget = 0;
@@ -92,7 +93,7 @@ export function hedge(
       await Promise.race([sent, first]);
       const usualMs = durations.quantile(quantile);
       if (usualMs === undefined) return await first;
-      const second = clock.sleep(Math.max(delayMsMin, usualMs), both).then(() => {
+      const second = clock.sleep(Math.max(delayMsMin, slack * usualMs), both).then(() => {
         if (!mayHedge || budget < 1) return first;
         mayHedge = false;
         budget -= 1;
