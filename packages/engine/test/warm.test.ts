@@ -1,4 +1,5 @@
 /** `warm`: what it brings near, that reads then ask for nothing, and that it pushes nothing out. */
+import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
@@ -168,6 +169,21 @@ describe('warming a store', () => {
     expect(bytes).toBeLessThan(totals.current.bytes);
     expect((await store.stats()).diskCache?.evictions).toBe(0);
     await store.close();
+  });
+
+  it('takes the place of pages that have long been idle, but for those of its range', async () => {
+    const [scene, clock] = [await newScene(), virtualClock()];
+    const diskCache = { directory: await temporaryDirectory(), bytesMax: 4 * MIB };
+    await using store = await open('memory:', { ...quiet, ...scene, clock, diskCache });
+    await store.warm({ gte: keyOf(2000) });
+    await store.warm();
+    const range = { lt: keyOf(3000) };
+    expect((await store.warm(range)).bytes).toBe(0);
+    await clock.advance(601_000);
+    expect((await store.warm(range)).bytes).toBeGreaterThan(0);
+    expect(await getsOf(scene, () => rowsOf(store.scan(range)))).toBe(0);
+    await clock.advance(601_000);
+    expect((await store.warm()).bytes).toBe(0);
   });
 
   it('is of a family, ends by its signal, and refuses bad ranges', async () => {

@@ -127,13 +127,19 @@ export interface DiskCache {
   put(object: CachedObject, offset: number, bytes: Uint8Array): Promise<number>;
   /**
    * Fetches what is missing of a range, a few pages at a time, and resolves once it is written, to the number of bytes
-   * that were. Pushes out no page that was written or asked for since the cache was opened, and asks for none that finds no room when
+   * that were. Pushes out no page that was written or asked for through this cache in the last ten minutes, and asks for none that finds no room when
    * its turn comes: 2 MiB may compete for the last of it. A page whose tag a crash has left passes for cached until it is read.
    * Calls wait for each other where the queue would not hold what all of them fetch.
    *
    * @throws as {@link DiskCache.read} does; `CLORTHO_ABORTED`.
    */
   warm(object: CachedObject, fetch: FetchRange, options?: WarmOptions): Promise<number>;
+  /**
+   * Counts what is cached of a range as asked for, so that it does not make room for the rest: call it for all ranges before warming the first.
+   *
+   * @throws {ClorthoError} `CLORTHO_ABORTED`.
+   */
+  protect(object: CachedObject, options?: WarmOptions): Promise<void>;
   /** Removes an object. Fetches of it that are in flight reach their callers and not the cache; a `warm` of it goes on. */
   delete(object: CachedObject): Promise<void>;
   /** Resolves once every page that waits to be written has been, or has not been kept. */
@@ -289,6 +295,12 @@ function diskCache({
       }
       checkOpen();
       return kept;
+    },
+    async protect(object, { offset = 0, length = object.bytes - offset, signal } = {}) {
+      for (const key of keysOf(object, offset, length)) {
+        throwIfAborted(signal);
+        await store.hasRoomFor(key, signal);
+      }
     },
     async delete(object) {
       const keys = keysOf(object, 0, object.bytes);

@@ -11,7 +11,7 @@
  * passes by, and writes nothing. The page where one long read of a scan ends and the next one begins was missed once: a read that
  * goes on from the last one of the page, forwards or backwards, does not count, the first time.
  *
- * Warming takes free ways, and those of pages that this process has never asked for: an earlier one may have left them of objects that are gone.
+ * Warming takes free ways, and then those whose pages this process has not written or asked for in ten minutes, the longest idle first.
  *
  * A way that the disk failed to write keeps uses without a tag. So it is passed over until the hand took them away, as from
  * the others: a bad spot, or a hole that a full disk has no room for, is tried again after a few rounds.
@@ -21,9 +21,11 @@
  * - A page that was removed stays so, even if its tag is still on disk.
  * - Uses and ghosts are in memory only: after a restart pages have none, which costs a few wrong choices.
  */
+import { type Clock, systemClock } from '@clortho/base';
 import type { Missed, PageRange } from './page-key.ts';
 
 const USES_MAX = 3;
+const WANTED_SECONDS = 600;
 const NO_RANGE: PageRange = [0, 0];
 
 /** A set in memory. Its fields are changed by this module only. */
@@ -32,8 +34,9 @@ export interface PageSet {
   readonly tags: Uint32Array;
   /** Hits by way since the hand passed it, saturating. */
   readonly uses: Uint8Array;
-  /** By way: 1 if this process has written the page, or asked for it. */
-  readonly wanted: Uint8Array;
+  /** By way: until which second of the monotonic clock warming leaves the page alone. */
+  readonly wantedUntil: Uint32Array;
+  readonly clock: Clock;
   /** By way without a tag: the one that may be on disk all the same, and is not believed. */
   readonly dead: Uint32Array;
   /** By way: 1 while it is being written. */
@@ -58,11 +61,12 @@ export interface TakenWay {
 }
 
 /** Returns an empty set. */
-export function pageSet(ways: number): PageSet {
+export function pageSet(ways: number, clock: Clock = systemClock): PageSet {
   return {
     tags: new Uint32Array(ways),
     uses: new Uint8Array(ways),
-    wanted: new Uint8Array(ways),
+    wantedUntil: new Uint32Array(ways),
+    clock,
     dead: new Uint32Array(ways),
     taken: new Uint8Array(ways),
     changedAt: new Uint32Array(ways),
@@ -85,14 +89,14 @@ export function refreshTags(set: PageSet, tags: Uint32Array, since: number): voi
     if (set.taken[way] === 1 || (set.changedAt[way] as number) > since || set.tags[way] === tag) continue;
     set.tags[way] = tag;
     set.uses[way] = 0;
-    set.wanted[way] = 0;
+    set.wantedUntil[way] = 0;
     set.dead[way] = 0;
   }
 }
 
 /** Counts a hit. */
 export function countUse(set: PageSet, way: number): void {
-  set.wanted[way] = 1;
+  want(set, way);
   if ((set.uses[way] as number) < USES_MAX) set.uses[way] = (set.uses[way] as number) + 1;
 }
 
@@ -122,7 +126,7 @@ export function openWay(set: PageSet, mayGrow: boolean): number {
 /** Tells whether warming can bring a page in. One that is there cannot be, and is wanted. */
 export function canWarm(set: PageSet, tag: number, mayGrow: boolean): boolean {
   const held = set.tags.indexOf(tag);
-  if (held >= 0) set.wanted[held] = 1;
+  if (held >= 0) want(set, held);
   return held < 0 && (openWay(set, mayGrow) >= 0 || unwantedWay(set) >= 0);
 }
 
@@ -169,7 +173,7 @@ export function settleWay(set: PageSet, way: number, tag: number): void {
   set.changedAt[way] = set.changes;
   set.taken[way] = 0;
   set.tags[way] = tag;
-  set.wanted[way] = 1;
+  want(set, way);
   set.dead[way] = 0;
 }
 
@@ -184,8 +188,16 @@ export function failWay(set: PageSet, way: number, tag: number, isBad = true): v
   if (isBad) set.uses[way] = USES_MAX;
 }
 
-function unwantedWay({ tags, wanted }: PageSet): number {
-  return tags.findIndex((tag, way) => tag !== 0 && wanted[way] === 0);
+function want({ wantedUntil, clock }: PageSet, way: number): void {
+  wantedUntil[way] = clock.monotonic() / 1000 + WANTED_SECONDS;
+}
+
+function unwantedWay({ tags, wantedUntil, clock }: PageSet): number {
+  let found = -1;
+  let earliest = Math.floor(clock.monotonic() / 1000) + 1;
+  for (const [way, until] of wantedUntil.entries())
+    if (tags[way] !== 0 && until < earliest) [found, earliest] = [way, until];
+  return found;
 }
 
 function take(set: PageSet, way: number): TakenWay {

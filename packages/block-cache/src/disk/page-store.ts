@@ -56,7 +56,7 @@ export interface PageStore {
   read(key: PageKey, range: PageRange, take: TakeBytes, signal?: AbortSignal): Promise<boolean>;
   /** As `read`, at once, where that takes no waiting. What is wrong with a slot is left for `read` to find. */
   peek(key: PageKey, range: PageRange, take: TakeBytes): boolean;
-  /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for. */
+  /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for lately. This is asking for it. */
   hasRoomFor(key: PageKey, signal?: AbortSignal): Promise<boolean>;
   /** Tells whether none of these pages, of which ranges were just missed, would be taken in. Then these misses are remembered. */
   refuses(keys: readonly PageKey[], missedOf: (key: PageKey) => PageRange): boolean;
@@ -117,7 +117,7 @@ export function pageStore(
     const read = await access.reading((io) => io.read(bytes, tagPosition(geometry, index, 0)), signal);
     if (read === undefined) return undefined;
     counters.bytesRead += read;
-    const set = known.get(index) ?? pageSet(ways);
+    const set = known.get(index) ?? pageSet(ways, clock);
     refreshTags(set, decodeTags(bytes), since);
     known.set(index, set);
     return set;

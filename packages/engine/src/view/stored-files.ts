@@ -53,6 +53,12 @@ export interface StoredFilesContext {
   readonly onEvent?: ((event: StoreEvent) => void) | undefined;
 }
 
+/** A part of a file. */
+export interface Extent {
+  readonly offset: number;
+  readonly bytes: number;
+}
+
 /** What was read for a merge. */
 export interface MergeRead {
   readonly bytes: Uint8Array;
@@ -189,14 +195,16 @@ export class StoredFiles {
   }
 
   /** Brings a range of a file to disk and returns how many bytes were written there. */
-  async warm(
-    file: StoredFile,
-    { offset, bytes: length }: { readonly offset: number; readonly bytes: number },
-    signal?: AbortSignal,
-  ): Promise<number> {
+  async warm(file: StoredFile, { offset, bytes: length }: Extent, signal?: AbortSignal): Promise<number> {
     if (file.content !== undefined) return 0;
     const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted);
     return (await this.#diskFor(file)?.warm(this.#cached(file), fetch, { offset, length, signal })) ?? 0;
+  }
+
+  /** Keeps what is on disk of a part of a file from being pushed out by {@link warm}. */
+  async protect(file: StoredFile, { offset, bytes: length }: Extent, signal?: AbortSignal): Promise<void> {
+    if (file.content === undefined)
+      await this.#diskFor(file)?.protect(this.#cached(file), { offset, length, signal });
   }
 
   /** Removes files from disk that no view will ask for again. */

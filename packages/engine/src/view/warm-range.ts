@@ -5,9 +5,9 @@
  *                                                  else                            its blocks into memory
  *
  * Invariants:
- * - Nothing is pushed out to make room: warming stops before a budget is full, tails, blocks and disk each for itself. But for what
- *   other processes left on disk and this one never asked for, and blocks on probation, which any read would push out.
- * - Blocks that were warmed are protected: from scans, and from further warming.
+ * - Nothing that is in use is pushed out: only blocks on probation, and pages that have long been idle. Warming stops before a budget is
+ *   full of anything else, tails, blocks and disk each for itself.
+ * - What is there of the range is protected first, so that it does not make room for the rest; then each block as it comes.
  * - A call waits for those that are loading some of its keys from a file, and finds what they have fetched.
  * - Files that vanish meanwhile are looked up again in a newer view, like those of a read.
  */
@@ -18,7 +18,6 @@ import {
   intersectIntervals,
   isEmptyInterval,
   type KeyInterval,
-  type Steps,
   throwIfAborted,
 } from '@clortho/base';
 import { type FileEntry, NO_FILES } from '@clortho/manifest';
@@ -32,7 +31,7 @@ import type { ViewSource } from '../read/reader.ts';
 import type { Turns } from '../read/turns.ts';
 import { viewAfter } from './restarts.ts';
 import { type StoreView, shardInterval } from './store-view.ts';
-import type { StoredFiles } from './stored-files.ts';
+import type { Extent, StoredFiles } from './stored-files.ts';
 import type { Tables } from './tables.ts';
 
 /** What warming needs. */
@@ -42,6 +41,15 @@ export interface WarmContext {
   readonly files: StoredFiles;
   readonly clock: Clock;
   readonly turns: Turns;
+}
+
+/** Where one call brings files. */
+interface Destination {
+  /** How many bytes are sure to fit, about. */
+  room(): number;
+  protect(file: FileEntry): Promise<void>;
+  /** Returns how many bytes were not there before. */
+  bring(file: FileEntry): Promise<number>;
 }
 
 /** How many files are read at the same time, each a stretch at a time. */
@@ -63,57 +71,93 @@ export async function warmRange(
   const { refreshed } = context.turns;
   if (refreshed !== undefined) await abortable(refreshed, options.signal);
   if (context.files.diskRoom > 0) {
-    const result = await warmFiles(context, true, family, interval, options);
+    const result = await warmFiles(
+      context.source,
+      disk(context, interval, options.signal),
+      family,
+      interval,
+      options,
+    );
     // It may have turned out to be full, or broken.
     if (context.files.diskRoom > 0) return result;
   }
-  return warmFiles(context, false, family, interval, options);
+  return warmFiles(context.source, memory(context, interval, options.signal), family, interval, options);
+}
+
+function disk(
+  { tables, files }: WarmContext,
+  interval: KeyInterval,
+  signal: AbortSignal | undefined,
+): Destination {
+  let room = files.diskRoom;
+  let unprotected = room;
+  // A whole file is fetched first, so that its tail is found on disk.
+  const extentOf = async (file: FileEntry): Promise<Extent> =>
+    file.bytes > WHOLE_BYTES_MAX && !isInside(file, interval)
+      ? (await tables.openAside(file, signal)).extentOf(interval.start, interval.end)
+      : { offset: 0, bytes: file.bytes };
+  return {
+    room: () => room,
+    async protect(file) {
+      if (unprotected <= 0) return;
+      const extent = await extentOf(file);
+      unprotected -= extent.bytes;
+      await files.protect(file, extent, signal);
+    },
+    async bring(file) {
+      const { offset, bytes } = await extentOf(file);
+      const claimed = Math.min(bytes, room, files.diskRoom);
+      room -= claimed;
+      const kept = claimed > 0 ? await files.warm(file, { offset, bytes: claimed }, signal) : 0;
+      if (tables.hasRoomFor(file)) await tables.open(file, signal);
+      return kept;
+    },
+  };
+}
+
+function memory(
+  { tables, clock }: WarmContext,
+  interval: KeyInterval,
+  signal: AbortSignal | undefined,
+): Destination {
+  const pace = new Pace(clock, 1);
+  let isFull = false;
+  /** Of the room that there is now: reads, and other calls, fill it as well. */
+  const claim = (weight: number): boolean => {
+    isFull ||= !tables.shed(weight);
+    return !isFull;
+  };
+  const protect = async (file: FileEntry): Promise<void> => {
+    const sst = tables.isRead(file) ? tables.get(file) : undefined;
+    if (sst !== undefined) tables.protect(file, ...sst.blocksWithin(interval.start, interval.end));
+    await pace.step();
+  };
+  return {
+    room: () => tables.blockRoom,
+    protect,
+    async bring(file) {
+      if (!tables.hasRoomFor(file)) return 0;
+      const sst = await tables.open(file, signal);
+      const onLoaded = (_: number, ordinal: number): unknown => {
+        tables.protect(file, ordinal);
+        return pace.step();
+      };
+      const load = async (): Promise<number> =>
+        claim(1) ? sst.load(interval.start, interval.end, claim, signal, onLoaded) : 0;
+      const loaded = await afterOthers(sst, interval, load, signal);
+      await protect(file); // Readers may have loaded some.
+      return loaded;
+    },
+  };
 }
 
 async function warmFiles(
-  context: WarmContext,
-  onDisk: boolean,
+  source: ViewSource,
+  destination: Destination,
   family: Family,
   interval: KeyInterval,
   { signal, onProgress }: Pick<WarmOptions, 'signal' | 'onProgress'>,
 ): Promise<WarmResult> {
-  const { source, tables, files } = context;
-  const pace = new Pace(context.clock, 1);
-  let diskRoom = files.diskRoom;
-  let isMemoryFull = false;
-  /** Of the room that there is now: reads, and other calls, fill it as well. */
-  const claimMemory = (weight: number): boolean => {
-    isMemoryFull ||= !tables.shed(weight);
-    return !isMemoryFull;
-  };
-  const bringToDisk = async (file: FileEntry): Promise<number> => {
-    // A whole file is fetched first, so that its tail is found on disk.
-    const { offset, bytes } =
-      file.bytes > WHOLE_BYTES_MAX && !isInside(file, interval)
-        ? (await tables.openAside(file, signal)).extentOf(interval.start, interval.end)
-        : { offset: 0, bytes: file.bytes };
-    const claimed = Math.min(bytes, diskRoom, files.diskRoom);
-    diskRoom -= claimed;
-    const kept = claimed > 0 ? await files.warm(file, { offset, bytes: claimed }, signal) : 0;
-    if (tables.hasRoomFor(file)) await tables.open(file, signal);
-    return kept;
-  };
-  const bringToMemory = async (file: FileEntry): Promise<number> => {
-    if (!tables.hasRoomFor(file)) return 0;
-    const sst = await tables.open(file, signal);
-    const blocks = sst.blocksWithin(interval.start, interval.end);
-    const onLoaded = (_: number, ordinal: number): unknown => {
-      tables.protect(file, ordinal);
-      return pace.step();
-    };
-    const load = async (): Promise<number> => {
-      const loaded = claimMemory(1) ? await sst.loadBlocks(...blocks, claimMemory, signal, onLoaded) : 0;
-      tables.protect(file, ...blocks); // Readers may have loaded some.
-      return loaded;
-    };
-    return afterOthers(sst, interval, load, signal);
-  };
-
   const done = new Set<string>();
   let bytes = 0;
   let view = await source.atLeast({ atLeast: undefined });
@@ -124,15 +168,15 @@ async function warmFiles(
       overlapping(some.length, atOnce, async (index) => {
         const file = some[index] as FileEntry;
         throwIfAborted(signal);
-        const brought = await (onDisk ? bringToDisk(file) : bringToMemory(file));
+        const brought = await destination.bring(file);
         throwIfAborted(signal);
         bytes += brought;
         done.add(file.id);
         onProgress?.({ files: done.size, filesTotal, bytes });
       });
-    const fitting = Math.floor((IN_VAIN_FRACTION * (onDisk ? diskRoom : tables.blockRoom)) / SMALL_BYTES_MAX);
+    const fitting = Math.floor((IN_VAIN_FRACTION * destination.room()) / SMALL_BYTES_MAX);
     try {
-      if (!onDisk) await pace.run(protectCached(tables, todo, interval));
+      await overlapping(todo.length, FILES_AT_ONCE, (index) => destination.protect(todo[index] as FileEntry));
       await bringAll(todo.filter(isSmall), Math.max(FILES_AT_ONCE, Math.min(SMALL_FILES_AT_ONCE, fitting)));
       await bringAll(
         todo.filter((file) => !isSmall(file)),
@@ -142,19 +186,6 @@ async function warmFiles(
     } catch (error) {
       view = await viewAfter(source, error, view, restarts, signal);
     }
-  }
-}
-
-/** Keeps what is there of a range from making room for the rest of it. */
-function* protectCached(
-  tables: Tables,
-  files: readonly FileEntry[],
-  { start, end }: KeyInterval,
-): Steps<void> {
-  for (const file of files) {
-    const sst = tables.isRead(file) ? tables.get(file) : undefined;
-    if (sst !== undefined) tables.protect(file, ...sst.blocksWithin(start, end));
-    yield;
   }
 }
 
