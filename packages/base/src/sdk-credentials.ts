@@ -47,6 +47,10 @@ const LOOK_UP_MS_MAX = 30_000;
 const LEFT_MS_MIN = 10_000;
 /** Between look-ups while a key is good: sources keep theirs, too, and give the same one again. */
 const REST_MS = 5000;
+/** A container's agent answers within milliseconds, and the SDK means to give it a second. */
+const AGENT_MS_MAX = 2000;
+/** All that the chain says of an instance's metadata service, be it absent or throttled. */
+const NO_SOURCE = 'Could not load credentials from any providers';
 
 /** Returns the option of one client for `credentials`; without any, the chain of the SDK looks for some. */
 export function credentialsOption(
@@ -55,12 +59,27 @@ export function credentialsOption(
   clock: Clock = systemClock,
 ): CredentialsOption {
   if (typeof credentials === 'object') return { credentials: defined(credentials) };
-  // A new chain each time: one that hangs stays so.
-  const find: Provider = async (caller) =>
-    credentials === undefined
-      ? (await loadChain()).defaultProvider(filesReadAnew())(caller)
-      : defined(await credentials());
+  const find =
+    credentials === undefined ? searchOfSdk(loadChain, clock) : async () => defined(await credentials());
   return { credentials: renewedAhead(find, clock) };
+}
+
+/** Searches by a new chain each time: one that hangs stays so. The last key tells what can be expected of its source. */
+function searchOfSdk(loadChain: LoadChain, clock: Clock): Provider {
+  let last: (SdkCredentials & { readonly $source?: object }) | undefined;
+  return async (caller) => {
+    const search = async (): Promise<SdkCredentials> =>
+      (await loadChain()).defaultProvider(filesReadAnew())(caller);
+    // Other sources may be waiting for a person.
+    const isOfAgent = 'CREDENTIALS_HTTP' in (last?.$source ?? {});
+    try {
+      last = await (isOfAgent ? orAfter(AGENT_MS_MAX, search(), search, clock) : search());
+      return last;
+    } catch (cause) {
+      if (last === undefined || !isError(cause) || cause.message !== NO_SOURCE) throw cause;
+      throw Object.assign(new Error(NO_SOURCE, { cause }), { code: 'EAGAIN' });
+    }
+  };
 }
 
 /** Lets the signal of a request end its wait for keys, with `CLORTHO_ABORTED`. The SDK heeds it only from the signature on. */
@@ -153,16 +172,22 @@ function renewedAhead(find: Provider, clock: Clock): Provider {
 }
 
 async function inTime(found: Promise<SdkCredentials>, clock: Clock): Promise<SdkCredentials> {
-  const answered = new AbortController();
-  const late = async (): Promise<never> => {
-    await clock.sleep(LOOK_UP_MS_MAX, answered.signal, { background: true });
+  const late = (): never => {
     throw new Error(`the source of credentials has not answered: waitedMs=${LOOK_UP_MS_MAX}`);
   };
   try {
-    return await Promise.race([found, late()]);
+    return await orAfter(LOOK_UP_MS_MAX, found, late, clock);
   } catch (cause) {
     const reason = isError(cause) ? cause.message : String(cause);
     throw Object.assign(new Error(reason, { cause }), { name: 'CredentialsProviderError' });
+  }
+}
+
+/** Settles as `first` does, or as `second` if that is sooner, which is called after so long. */
+async function orAfter<T>(ms: number, first: Promise<T>, second: () => Promise<T>, clock: Clock): Promise<T> {
+  const answered = new AbortController();
+  try {
+    return await Promise.race([first, clock.sleep(ms, answered.signal, { background: true }).then(second)]);
   } finally {
     answered.abort();
   }

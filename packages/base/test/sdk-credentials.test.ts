@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Clock, credentialsOption, systemClock } from '../src/index.ts';
+import { type Clock, credentialsOption, mayFindKeysSoon, systemClock } from '../src/index.ts';
 
 const KEY = { accessKeyId: 'KEY', secretAccessKey: 'secret' };
 const hasty: Clock = { ...systemClock, sleep: (_, signal) => systemClock.sleep(1, signal) };
@@ -21,6 +21,44 @@ it('gives up a chain of the SDK that hangs, and asks a new one', async () => {
     .credentials as () => Promise<unknown>;
   await expect(ask()).rejects.toThrow('has not answered');
   expect(await ask()).toBe(KEY);
+});
+
+/** Returns what asks one of these chains after the other, a minute apart, by a clock whose sleeps take a hundredth. */
+function askInTurn(...chains: (() => Promise<typeof KEY>)[]): () => Promise<unknown> {
+  let nowMs = 0;
+  const clock: Clock = {
+    ...systemClock,
+    monotonic: () => nowMs,
+    sleep: (ms, signal) => systemClock.sleep(ms / 100, signal),
+  };
+  const defaultProvider = () => chains.shift() as () => Promise<typeof KEY>;
+  const { credentials } = credentialsOption(undefined, async () => ({ defaultProvider }), clock);
+  return () => {
+    nowMs += 60_000;
+    return (credentials as () => Promise<unknown>)();
+  };
+}
+
+it.each([
+  ['CREDENTIALS_HTTP', KEY],
+  ['CREDENTIALS_PROCESS', 'given up'],
+])('asks an agent again that does not answer, and no other source: %s', async (source, outcome) => {
+  const ended = { ...KEY, expiration: new Date(0), $source: { [source]: '' } };
+  const ask = askInTurn(
+    async () => ended,
+    () => new Promise(() => undefined),
+    async () => KEY,
+  );
+  await ask();
+  expect(await ask().catch(() => 'given up')).toBe(outcome);
+});
+
+it('expects a source back that has had keys, and none that never had', async () => {
+  const none = () => Promise.reject(new Error('Could not load credentials from any providers'));
+  const ask = askInTurn(none, async () => ({ ...KEY, expiration: new Date(0) }), none);
+  expect(await ask().catch(mayFindKeysSoon)).toBe(false);
+  await ask();
+  expect(await ask().catch(mayFindKeysSoon)).toBe(true);
 });
 
 it('takes a key that comes late, and uses it for a while although it seems to have ended', async () => {
