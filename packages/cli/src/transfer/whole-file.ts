@@ -7,7 +7,7 @@
  * - Of several writers of one path, one has the partial file, and only that one writes and deletes it.
  */
 import { link, lstat, open, rename, rm, unlink } from 'node:fs/promises';
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, flushFile } from '@clortho/base';
 
 /** What the name of a file ends in until the file is whole. */
 const PARTIAL = '.partial';
@@ -32,7 +32,7 @@ export async function writeWholeFile<T>(
   try {
     await checkAbsent(path);
     const result = await use(async (text) => handle.writeFile(text));
-    await handle.sync();
+    await flushFile(handle.fd);
     await handle.close();
     await giveName(partial, path);
     return result;

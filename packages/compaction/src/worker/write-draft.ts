@@ -5,13 +5,11 @@
  * Invariants:
  * - No file is created, renamed or removed here: a merge that was given up leaves nothing behind, however long it goes on.
  */
-import { closeSync, fsync, openSync, writeFileSync } from 'node:fs';
-import { promisify } from 'node:util';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
+import { flushFile } from '@clortho/base';
 
 /** A file is flushed in parts of this size: on a journaling file system, whoever flushes a small one meanwhile waits for it. */
 const PART_BYTES = 1024 * 1024;
-
-const flush = promisify(fsync);
 
 /** Writes `bytes` to an empty file, and tells whether all are there. The last part is left for the caller to flush. */
 export async function writeDraft(path: string, bytes: Uint8Array, signal: AbortSignal): Promise<boolean> {
@@ -26,7 +24,7 @@ export async function writeDraft(path: string, bytes: Uint8Array, signal: AbortS
 
 async function writeParts(descriptor: number, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
   for (let start = 0; start < bytes.length && !signal.aborted; start += PART_BYTES) {
-    if (start > 0) await flush(descriptor);
+    if (start > 0) await flushFile(descriptor);
     writeFileSync(descriptor, bytes.subarray(start, start + PART_BYTES));
   }
 }

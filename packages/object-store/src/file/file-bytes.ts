@@ -9,9 +9,9 @@
  * - No step on the caller's thread moves more than {@link INLINE_BYTES_MAX} bytes or waits for the disk to be written.
  * - A file that is written is closed on every path.
  */
-import { close, closeSync, fstatSync, fsync, openSync, read, write, writeSync } from 'node:fs';
+import { close, closeSync, fstatSync, openSync, read, write, writeSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { ClorthoError, unfilledMemory } from '@clortho/base';
+import { ClorthoError, flushFile, unfilledMemory } from '@clortho/base';
 import { ReadBatches } from './read-batches.ts';
 
 /** More bytes than this are written on a thread: copying them would hold up the caller. */
@@ -24,7 +24,6 @@ const FLUSH_BYTES_MAX = 1024 * 1024;
 const PART_BYTES_MAX = 2 ** 30;
 
 const closeFile = promisify(close);
-const flush = promisify(fsync);
 /** Of all stores: they share the threads. */
 const batches = new ReadBatches();
 
@@ -32,7 +31,7 @@ const batches = new ReadBatches();
 export async function writeDurably(
   descriptor: number,
   bytes: Uint8Array,
-  flushPart: (descriptor: number) => Promise<void> = flush,
+  flushPart: (descriptor: number) => Promise<void> = flushFile,
 ): Promise<void> {
   const isSmall = bytes.length <= INLINE_BYTES_MAX;
   let isFlushed = false;
@@ -64,7 +63,7 @@ export async function flushWritten(
   bytes: number,
 ): Promise<void> {
   try {
-    await flush(descriptor);
+    await flushFile(descriptor);
     const { size } = fstatSync(descriptor);
     if (size !== bytes)
       throw new ClorthoError(
@@ -110,7 +109,7 @@ export async function flushPath(path: string): Promise<void> {
   // What is flushed was written right before.
   const descriptor = openSync(path, 'r');
   try {
-    await flush(descriptor);
+    await flushFile(descriptor);
   } finally {
     closeSync(descriptor);
   }

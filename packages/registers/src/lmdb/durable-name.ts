@@ -1,6 +1,7 @@
 /** Durable names: a power cut must not take away a file whose bytes are on disk, nor a directory above it. */
-import { open } from 'node:fs/promises';
+
 import { dirname } from 'node:path';
+import { flushDirectory } from '@clortho/base';
 
 /** Errors of a directory that may not be read, or cannot be flushed: whoever makes registers has made nothing in it. */
 const FOREIGN: ReadonlySet<unknown> = new Set(['EACCES', 'EPERM', 'EINVAL', 'EROFS']);
@@ -16,15 +17,5 @@ export async function flushDirectories(
     await flush(path).catch((error: { readonly code?: unknown }) => {
       if (!FOREIGN.has(error.code)) throw error;
     });
-  }
-}
-
-async function flushDirectory(directory: string): Promise<void> {
-  if (process.platform === 'win32') return; // Windows cannot open a directory; NTFS journals its entries.
-  const handle = await open(directory);
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
   }
 }

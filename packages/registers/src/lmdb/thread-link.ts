@@ -78,7 +78,8 @@ export const startWorker: StartWorker = (start) => {
     return new Worker(url, {
       name: 'clortho-lmdb',
       workerData: start,
-      execArgv: [],
+      // Yarn's loader may be among them.
+      ...(process.execArgv.some((argument) => argument.includes('.pnp.')) ? {} : { execArgv: [] }),
       env: withoutPreloads(process.env),
       resourceLimits: { codeRangeSizeMb: THREAD_CODE_MIB },
     });

@@ -9,7 +9,7 @@
  */
 import { type FileHandle, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { type Random, systemRandom, throwIfAborted } from '@clortho/base';
+import { flushDirectory, flushFile, type Random, systemRandom, throwIfAborted } from '@clortho/base';
 import type { RangeDelete, Row } from '../row.ts';
 import type { SstSummary } from '../summary.ts';
 import { SstWriter } from './sst-writer.ts';
@@ -71,10 +71,10 @@ export async function writeSstFile(
     for (const range of rangeDeletes) writer.addRangeDelete(range);
     const summary = writer.finish();
     await write();
-    await handle.sync();
+    await flushFile(handle.fd);
     await handle.close();
     await rename(partial, path);
-    await syncFolder(dirname(path));
+    await flushDirectory(dirname(path));
     return summary;
   } catch (error) {
     await handle.close().catch(() => undefined); // Closed already, or lost with the error that is thrown.
@@ -86,15 +86,5 @@ export async function writeSstFile(
 async function writeAll(handle: FileHandle, bytes: Uint8Array): Promise<void> {
   for (let done = 0; done < bytes.length; ) {
     done += (await handle.write(bytes, done, bytes.length - done)).bytesWritten;
-  }
-}
-
-async function syncFolder(path: string): Promise<void> {
-  if (process.platform === 'win32') return; // Windows cannot open a directory; NTFS journals its entries.
-  const folder = await open(path, 'r');
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
   }
 }
