@@ -16,7 +16,7 @@ export const POWER_MUTANTS: readonly Mutant[] = [
   mutant(
     'nor is the output of a merge',
     FILE_BYTES,
-    'await flush(descriptor);\n        const { size }',
+    'await flushFile(descriptor);\n        const { size }',
     'const { size }',
   ),
   mutant(
