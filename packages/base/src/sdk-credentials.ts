@@ -73,7 +73,10 @@ function searchOfSdk(loadChain: LoadChain, clock: Clock): Provider {
     // Other sources may be waiting for a person.
     const isOfAgent = 'CREDENTIALS_HTTP' in (last?.$source ?? {});
     try {
-      last = await (isOfAgent ? orAfter(AGENT_MS_MAX, search(), search, clock) : search());
+      const first = search();
+      last = await (isOfAgent
+        ? orAfter(AGENT_MS_MAX, first, () => search().catch(() => first), clock)
+        : first);
       return last;
     } catch (cause) {
       if (last === undefined || !isError(cause) || cause.message !== NO_SOURCE) throw cause;

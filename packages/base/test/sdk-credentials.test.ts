@@ -53,6 +53,20 @@ it.each([
   expect(await ask().catch(() => 'given up')).toBe(outcome);
 });
 
+it('takes the key of a slow agent that refuses to be asked twice', async () => {
+  let answer: (key: typeof KEY) => void;
+  const ask = askInTurn(
+    async () => ({ ...KEY, expiration: new Date(0), $source: { CREDENTIALS_HTTP: '' } }),
+    () => new Promise((resolve) => (answer = resolve)),
+    async () => {
+      setImmediate(answer, KEY);
+      throw new Error('busy');
+    },
+  );
+  await ask();
+  expect(await ask()).toBe(KEY);
+});
+
 it('expects a source back that has had keys, and none that never had', async () => {
   const none = () => Promise.reject(new Error('Could not load credentials from any providers'));
   const ask = askInTurn(none, async () => ({ ...KEY, expiration: new Date(0) }), none);
