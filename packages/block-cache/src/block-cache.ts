@@ -99,12 +99,16 @@ export interface BlockCache<V> {
   pin(key: number): (() => void) | undefined;
   /** Tells whether a value is cached and no longer on probation: it was used twice, or came back soon, and outlasts values that were not. No use of it. */
   isProtected(key: number): boolean;
-  /** Ends the probation of a cached value that is known to be wanted, so that a scan does not push it out first. It is no pin: unused, it goes in its turn. */
+  /**
+   * Ends the probation of a cached value that is known to be wanted, so that a scan does not push it out first. It is no pin: unused, it goes in
+   * its turn. May do nothing once nine tenths of the budget are protected.
+   */
   protect(key: number): void;
   /** Returns what the values on probation weigh. It walks over them. */
   probationBytes(): number;
   /**
-   * Evicts values on probation, oldest first, until `bytes` of the budget are not taken by any value. Tells whether they are.
+   * Evicts values on probation, oldest first, until `bytes` of the budget are not taken by any value. Tells whether they are. It gives up where
+   * {@link BlockCache.protect} does: the last tenth is for new values to prove themselves in.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if `bytes` is not a non-negative integer.
    */

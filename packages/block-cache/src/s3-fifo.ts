@@ -43,11 +43,11 @@ export interface S3Fifo<V> {
   pin(key: number): (() => void) | undefined;
   /** Tells whether the key has a resident value that is not on probation. */
   isProtected(key: number): boolean;
-  /** Ends the probation of a resident value. */
+  /** Ends the probation of a resident value, unless the main queue is full. */
   protect(key: number): void;
   /** Adds up what is on probation. */
   probationBytes(): number;
-  /** Evicts what is on probation until so much is free or lent. Tells whether it is. */
+  /** Evicts what is on probation until so much is free or lent, or the main queue is full. Tells whether there is the room. */
   shed(bytes: number): boolean;
   /** Lends room that is free, in place of what was lent before; `recall` is called when it is taken back. Tells whether it did. */
   lend(bytes: number, recall: () => void): boolean;
@@ -82,6 +82,9 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
   const residentBytes = (): number => small.bytes + main.bytes + pinned.bytes;
 
   const isOnProbation = ({ queue, uses }: Entry<V>): boolean => queue === small && uses < USES_TO_PROMOTE;
+
+  /** Beyond that, the next misses would evict from it, and not from the small one. */
+  const isMainFull = (): boolean => main.bytes + pinned.bytes >= bytesMax * (1 - SMALL_SHARE);
 
   const recallLoan = (): void => {
     const ended = loan;
@@ -204,7 +207,7 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
     },
     protect(key) {
       const entry = known.get(key);
-      if (entry !== undefined && isOnProbation(entry)) move(entry, main);
+      if (entry !== undefined && isOnProbation(entry) && !isMainFull()) move(entry, main);
     },
     probationBytes() {
       let bytes = 0;
@@ -215,9 +218,12 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
     shed(bytes) {
       if (main.bytes + pinned.bytes + bytes > bytesMax) return false;
       while (residentBytes() + bytes > bytesMax) {
-        if (small.oldest === undefined) return false;
-        if (isOnProbation(small.oldest)) recallLoan();
-        evictFromSmall(small.oldest);
+        const entry = small.oldest;
+        if (entry === undefined || isMainFull()) return false;
+        if (isOnProbation(entry)) {
+          recallLoan();
+          evictFromSmall(entry);
+        } else move(entry, main); // With its uses, or it would go before what the room is made for.
       }
       return true;
     },

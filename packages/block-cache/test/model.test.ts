@@ -161,18 +161,21 @@ describe('any sequence of steps', () => {
         const cache = blockCache<number>({ bytesMax, weigh: (bytes) => bytes });
         const protectedKeys = () => [0, 1, 2, 3, 4, 5, 6, 7].filter((key) => cache.isProtected(key));
         for (const { kind, key, weight } of all) {
+          const protectedBytes = cache.stats().bytes - cache.probationBytes();
           if (kind === 'set') cache.set(key, weight);
           else if (kind !== 'shed') cache[kind](key);
           else {
             const [before, kept] = [cache.stats(), protectedKeys()];
             let isLent = cache.lend(0, () => (isLent = false));
-            const hasRoom = before.bytes - cache.probationBytes() + weight <= bytesMax;
-            expect(cache.shed(weight)).toBe(hasRoom);
+            const isSure = protectedBytes + weight <= bytesMax && protectedBytes < 0.9 * bytesMax;
+            const hasRoom = cache.shed(weight);
+            if (isSure) expect(hasRoom).toBe(true);
             expect(cache.stats().bytes + weight <= bytesMax).toBe(hasRoom);
             expect(isLent).toBe(cache.stats().evictions === before.evictions);
             expect(protectedKeys()).toEqual(kept);
           }
-          if (kind === 'protect') expect(cache.isProtected(key)).toBe(cache.has(key));
+          if (kind === 'protect' && protectedBytes < 0.9 * bytesMax)
+            expect(cache.isProtected(key)).toBe(cache.has(key));
         }
       }),
     );

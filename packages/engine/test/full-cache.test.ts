@@ -88,6 +88,17 @@ it('warming leaves hot blocks, and those of its own range', async () => {
   expect(await readHot()).toBe(0);
 });
 
+it('hot blocks outlast ranges that are warmed and scanned one after the other', async () => {
+  const { store, scan, readHot } = await newScene();
+  await readHot();
+  for (let row = 2 * HOT_ROWS; row < ROWS; row += 2000) {
+    const range = { gte: keyOf(row), lt: keyOf(row + 2000) };
+    await store.warm(range);
+    await scan(range);
+  }
+  expect(await readHot()).toBe(0);
+});
+
 it('the hash index comes back after a scan, and costs no hot block', async () => {
   const { store, scan, readHot } = await newScene();
   await readHot();

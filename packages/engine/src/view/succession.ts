@@ -125,6 +125,11 @@ export class Succession {
       if (leftOut !== 0 || unindexed.length > 0) unindexed.push(heir);
       else await this.#index(heir, pace, signal);
     }
+    // Readers may have loaded some, and inputs may have left no room among the protected.
+    for (const { file, hot } of heirs) {
+      for (const ordinal of hot) this.#tables.protect(file, ordinal);
+      if (pace.isDue()) await pace.pause();
+    }
     for (const heir of unindexed) await this.#index(heir, pace, signal);
   }
 
@@ -173,8 +178,6 @@ export class Succession {
     };
     for (const { first, end } of heir.wanted)
       if (claim()) await heir.sst.loadBlocks(first, end, claim, signal, onBlock);
-    // Readers may have loaded some.
-    for (const ordinal of heir.hot) this.#tables.protect(heir.file, ordinal);
     return left;
   }
 

@@ -5,7 +5,7 @@
  *                                                  else                            its blocks into memory
  *
  * Invariants:
- * - Nothing that is in use is pushed out: only blocks on probation, and pages that have long been idle. Warming stops before a budget is
+ * - Nothing is pushed out but blocks on probation, and pages that have long been idle. Warming stops before a budget is
  *   full of anything else, tails, blocks and disk each for itself.
  * - What is there of the range is protected first, so that it does not make room for the rest; then each block as it comes.
  * - A call waits for those that are loading some of its keys from a file, and finds what they have fetched.
