@@ -53,6 +53,7 @@ export { type Limiter, limiter } from './limiter.ts';
 export { partitionPoint } from './partition-point.ts';
 export { CopyPool, pooledCopy } from './pooled-copy.ts';
 export { isPortableKey, isPortableText, notPortable } from './portable.ts';
+export { presentIds } from './present-ids.ts';
 export { isProxyPage, refuseProxyPages } from './proxy-pages.ts';
 export { type Random, randomBelow, randomFraction, seededRandom, systemRandom } from './random.ts';
 export { isBytes, isDate, isError } from './realms.ts';

@@ -194,7 +194,8 @@ export class Store {
   /**
    * Brings near what reads of a range will want: the indexes and filters of the files that hold its newest rows, and their
    * bytes to the cache on disk; without one, their blocks into memory. Stops short of pushing out anything else, but for
-   * pages on disk that this process has neither written nor asked for. History stays where it is.
+   * blocks that were hardly used, and pages on disk that this process has neither written nor asked for in ten minutes.
+   * History stays where it is.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID`, `CLORTHO_CORRUPT`, `CLORTHO_UNAVAILABLE`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
    */

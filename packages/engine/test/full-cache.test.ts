@@ -110,6 +110,16 @@ it('the hash index comes back after a scan, and costs no hot block', async () =>
   expect(hashIndex.bytes + blockCache.bytes).toBeLessThanOrEqual(blockCache.bytesMax);
 });
 
+it('no block yields to the hash index while blocks are being missed', async () => {
+  const { store, scan, readHot } = await newScene();
+  for (let round = 0; round < 20; round += 1) {
+    await scan(COLD);
+    const { evictions } = (await store.stats()).blockCache;
+    await readHot();
+    if (round > 0) expect((await store.stats()).blockCache.evictions).toBe(evictions);
+  }
+});
+
 it('no block yields to the hash index where all that was read has fitted', async () => {
   const { store, scan, readHot } = await newScene();
   for (let row = 0, room = MIB; room > MIB / 16; row += 200) {

@@ -184,6 +184,15 @@ describe('a hash index', () => {
     expect(index.stats.rows).toBeGreaterThan(10_000);
   });
 
+  it('is kept where the cache will not make room for a larger one', () => {
+    const { cache, index, add } = newIndex(4 * MIB);
+    add(putsOf(100, 'v'));
+    const { places } = index;
+    cache.shed = () => false;
+    add(putsOf(20_000, 'v'), 4096, 8000);
+    expect(index.places === places).toBe(true);
+  });
+
   it('stays of use while files come and go, and grows with them', () => {
     const { cache, index, add, find } = newIndex(4 * MIB);
     const key = encodeUtf8(keyOf(7));

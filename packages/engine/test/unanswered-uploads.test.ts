@@ -9,7 +9,7 @@ import { withTime } from './support/with-time.ts';
 const VALUE = noise(1, 50_000);
 
 /** Returns a store whose uploads have taken `usualMs` so far. */
-async function newScene(usualMs: number) {
+async function newScene(usualMs: number, traits = {}) {
   const [clock, backends] = [virtualClock(), newBackends()];
   const puts = { keys: [] as string[], msOf: (_key: string) => usualMs, underWay: 0 };
   const objects = hookedObjects(backends.objects, async (call, key, signal) => {
@@ -25,7 +25,7 @@ async function newScene(usualMs: number) {
     tuning: { threads: 0, tailEdits: 0 },
   };
   const run = <T>(work: Promise<T>): Promise<T> => withTime(clock, work, usualMs);
-  const store = await run(open('memory:', { ...options, objects }));
+  const store = await run(open('memory:', { ...options, objects: { ...objects, ...traits } }));
   for (let commit = 0; commit < 10; commit += 1) await run(store.put('key', VALUE));
   return { clock, store, puts, run, options };
 }
@@ -51,8 +51,12 @@ it.each<[string, string, (store: Store) => Promise<unknown>]>([
   await run(store.close());
 });
 
-it('on a slow line, one that takes twice as long as the others is made once', async () => {
-  const { store, puts, run } = await newScene(3000);
+it.each([
+  ['on a line where the others take half as long', 3000, {}],
+  ['to a disk', 10, { isLocal: true }],
+  ['of bytes that are used again', 10, { releasesBytes: true }],
+])('a slow one is made once: %s', async (_, usualMs, traits) => {
+  const { store, puts, run } = await newScene(usualMs, traits);
   puts.keys = [];
   puts.msOf = () => 6000;
   await run(store.put('key', VALUE));

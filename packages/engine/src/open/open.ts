@@ -4,6 +4,7 @@ import {
   ClorthoError,
   equalBytes,
   isClorthoError,
+  presentIds,
   type Random,
   systemClock,
   systemRandom,
@@ -33,7 +34,6 @@ import { checkOptions } from './check-options.ts';
 import { checkNewStore, createStore, splitKeys } from './create-store.ts';
 import { openCacheOf } from './open-disk-cache.ts';
 import { ownedLocation, ownedOptions } from './owned-options.ts';
-import { presentIds } from './present-ids.ts';
 import { parseStoreUrl, type StoreLocation } from './url.ts';
 
 /**

@@ -143,8 +143,8 @@ export class HashIndex {
     const slots = Math.floor(Math.min(wanted, SLOTS_MAX, (bytesMax - bytes) / 2 / SLOT_BYTES));
     const isBetter = slots >= SLOTS_MIN && (slots >= GROWTH_MIN * this.places.slots || this.places.isSpent);
     if (!isBetter || this.#searches < this.#patienceFor(slots)) return;
+    if (!this.#cache.shed(2 * slots * SLOT_BYTES)) return;
     this.clear(); // The last one goes for this one, not for blocks.
-    this.#cache.shed(2 * slots * SLOT_BYTES);
     if (this.#cache.lend(slots * SLOT_BYTES, () => this.#giveBack())) this.places = new RowPlaces(slots);
   }
 

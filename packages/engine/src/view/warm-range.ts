@@ -162,8 +162,8 @@ async function warmFiles(
   let bytes = 0;
   let view = await source.atLeast({ atLeast: undefined });
   for (const restarts: string[] = []; ; ) {
-    const todo = filesOf(view, family, interval).filter(({ id }) => !done.has(id));
-    const filesTotal = done.size + todo.length;
+    const left = filesOf(view, family, interval).filter(({ id }) => !done.has(id));
+    const filesTotal = done.size + left.length;
     const bringAll = (some: readonly FileEntry[], atOnce: number): Promise<void> =>
       overlapping(some.length, atOnce, async (index) => {
         const file = some[index] as FileEntry;
@@ -176,10 +176,10 @@ async function warmFiles(
       });
     const fitting = Math.floor((IN_VAIN_FRACTION * destination.room()) / SMALL_BYTES_MAX);
     try {
-      await overlapping(todo.length, FILES_AT_ONCE, (index) => destination.protect(todo[index] as FileEntry));
-      await bringAll(todo.filter(isSmall), Math.max(FILES_AT_ONCE, Math.min(SMALL_FILES_AT_ONCE, fitting)));
+      await overlapping(left.length, FILES_AT_ONCE, (index) => destination.protect(left[index] as FileEntry));
+      await bringAll(left.filter(isSmall), Math.max(FILES_AT_ONCE, Math.min(SMALL_FILES_AT_ONCE, fitting)));
       await bringAll(
-        todo.filter((file) => !isSmall(file)),
+        left.filter((file) => !isSmall(file)),
         FILES_AT_ONCE,
       );
       return { files: done.size, bytes };

@@ -8,7 +8,7 @@
  * Invariants:
  * - The fsync that a caller waits for begins after its call: an fsync under way may have missed its entry.
  */
-import { flushPath } from './file-bytes.ts';
+import { flushDirectory } from '@clortho/base';
 
 /** Makes the entries of a directory durable. */
 export type DirectorySync = (directory: string) => Promise<void>;
@@ -36,9 +36,4 @@ export function directorySync(flush: DirectorySync = flushDirectory): DirectoryS
     }
     return next;
   };
-}
-
-async function flushDirectory(directory: string): Promise<void> {
-  if (process.platform === 'win32') return; // Windows cannot open a directory; NTFS journals its entries.
-  await flushPath(directory);
 }

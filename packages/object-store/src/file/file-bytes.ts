@@ -9,7 +9,7 @@
  * - No step on the caller's thread moves more than {@link INLINE_BYTES_MAX} bytes or waits for the disk to be written.
  * - A file that is written is closed on every path.
  */
-import { close, closeSync, fstatSync, openSync, read, write, writeSync } from 'node:fs';
+import { close, closeSync, fstatSync, read, write, writeSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { ClorthoError, flushFile, unfilledMemory } from '@clortho/base';
 import { ReadBatches } from './read-batches.ts';
@@ -101,17 +101,6 @@ export async function readRange(
     return bytes;
   } finally {
     batches.leave();
-  }
-}
-
-/** Makes what was written to a file or directory durable. */
-export async function flushPath(path: string): Promise<void> {
-  // What is flushed was written right before.
-  const descriptor = openSync(path, 'r');
-  try {
-    await flushFile(descriptor);
-  } finally {
-    closeSync(descriptor);
   }
 }
 

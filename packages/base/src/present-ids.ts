@@ -5,7 +5,9 @@
  * Invariants:
  * - An id is above its floor. Nothing else rests on their order: those of several processes have none either.
  */
-import { type Clock, ID_MIN, type IdSource, idSource, type Random, timeOfId } from '@clortho/base';
+import type { Clock } from './clock.ts';
+import { ID_MIN, type IdSource, idSource, timeOfId } from './ids.ts';
+import type { Random } from './random.ts';
 
 const AHEAD_MS_MAX = 60_000;
 
