@@ -16,7 +16,7 @@
  * - Memory is never more than the budget. A little is set aside with the first row, all of it once that is full, for nothing: to set
  *   aside tens of megabytes takes longer than a thousand reads, and to move rows there longer than to read them again.
  */
-import { ClorthoError, hasBytesAt, unfilledMemory, writeBytes } from '@clortho/base';
+import { ClorthoError, fetched, hasBytesAt, unfilledMemory, writeBytes } from '@clortho/base';
 
 /** The limits of a row cache. */
 export interface RowCacheOptions {
@@ -86,7 +86,7 @@ export class RowCache {
   readonly #rowBytesMax: number;
   #ringBytes = 0;
   #buckets = 0;
-  #slots: Uint32Array = new Uint32Array(0);
+  #slots: Int32Array = new Int32Array(0);
   #bytes: Uint8Array = new Uint8Array(0);
   #words: Uint32Array = new Uint32Array(0);
   #view: DataView = new DataView(new ArrayBuffer(0));
@@ -129,6 +129,11 @@ export class RowCache {
   /** The same memory, for copying by words. */
   get words(): DataView {
     return this.#view;
+  }
+
+  /** Has the processor fetch what {@link find} begins with for a hash, beside whatever else the caller asks for right then. */
+  prefetch(low: number): void {
+    if (this.#buckets > 0) fetched[0] = this.#slots[this.#bucketOf(low)] as number;
   }
 
   /** Looks for a row by its space and its key, whose `hashBytes` hash is `low` and `high`. Tells whether it is there. */
@@ -212,7 +217,7 @@ export class RowCache {
     if (slots.length === 0) return false;
     const first = this.#bucketOf(low);
     for (let slot = first; slot < first + BUCKET_WORDS; slot += WORDS_PER_SLOT)
-      if (slots[slot] === high >>> 0 && slots[slot + 1] !== 0) return true;
+      if (slots[slot] === (high | 0) && slots[slot + 1] !== 0) return true;
     return false;
   }
 
@@ -257,7 +262,7 @@ export class RowCache {
     const ring = unfilledMemory(ringBytes);
     this.#ringBytes = ringBytes;
     this.#buckets = buckets;
-    this.#slots = new Uint32Array(buckets * BUCKET_WORDS);
+    this.#slots = new Int32Array(buckets * BUCKET_WORDS);
     this.#bytes = new Uint8Array(ring);
     this.#words = new Uint32Array(ring);
     this.#view = new DataView(ring);
@@ -270,20 +275,17 @@ export class RowCache {
   /** Returns where the entry of a key is; -1 if there is none. */
   #placeOf(space: number, key: Uint8Array, low: number, high: number): number {
     const slots = this.#slots;
+    const words = this.#words;
     if (slots.length === 0) return -1;
     const first = this.#bucketOf(low);
     for (let slot = first; slot < first + BUCKET_WORDS; slot += WORDS_PER_SLOT) {
-      const place = slots[slot + 1] as number;
-      if (place > 0 && slots[slot] === high >>> 0 && this.#isOf((place - 1) * 8, space, key))
-        return (place - 1) * 8;
+      if (slots[slot] !== (high | 0) || slots[slot + 1] === 0) continue;
+      const place = ((slots[slot + 1] as number) - 1) << 3;
+      const word = place >> 2;
+      if (((words[word + SIZES] as number) & KEY_BYTES_MAX) !== key.length) continue;
+      if (words[word + SPACE] === space && hasBytesAt(this.#view, place + HEADER_BYTES, key)) return place;
     }
     return -1;
-  }
-
-  #isOf(place: number, space: number, key: Uint8Array): boolean {
-    const word = place / 4;
-    if (((this.#words[word + SIZES] as number) & KEY_BYTES_MAX) !== key.length) return false;
-    return this.#words[word + SPACE] === space && hasBytesAt(this.#view, place + HEADER_BYTES, key);
   }
 
   #bucketOf(low: number): number {

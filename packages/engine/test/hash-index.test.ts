@@ -3,8 +3,9 @@ import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom } from '@
 import { blockCache } from '@clortho/block-cache';
 import { type Block, DELETE, encodeSst, FoundRow, MERGE, PUT, type Row, Sst } from '@clortho/sst';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
+import { Fences } from '../src/read/fences.ts';
 import { HashIndex } from '../src/view/hash-index.ts';
 import { text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
@@ -219,9 +220,15 @@ describe('a store with a hash index', () => {
     expect(keys.filter((key, at) => text(values[at]) !== model.get(key))).toEqual([]);
   }
 
-  async function load(store: Store, model: Map<string, string>, value: string, step = 1): Promise<void> {
+  async function load(
+    store: Store,
+    model: Map<string, string>,
+    value: string,
+    step = 1,
+    family?: string,
+  ): Promise<void> {
     const keys = Array.from({ length: ROWS / step }, (_, at) => keyOf(at * step));
-    await store.write(keys.map((key) => ({ type: 'put', key, value: `${value} ${key}` })));
+    await store.write(keys.map((key) => ({ type: 'put', key, value: `${value} ${key}`, family })));
     for (const key of keys) model.set(key, `${value} ${key}`);
   }
 
@@ -258,6 +265,41 @@ describe('a store with a hash index', () => {
     await check(snapshot, pinned);
     await snapshot.close();
     await store.close();
+  });
+
+  it('shows each reader the rows of its own shard, family and state, which have the same keys', async () => {
+    await using store = await open('memory:', { ...options, families: { other: {} } });
+    const [model, others] = [new Map<string, string>(), new Map<string, string>()];
+    const other = store.family('other');
+    await load(store, model, 'first');
+    await load(store, others, 'other', 1, 'other');
+    await store.compact();
+    await check(store, model);
+    await check(other, others);
+    await using snapshot = await store.snapshot();
+    const pinned = new Map(model);
+    await store.splitShard(0, keyOf(ROWS / 2));
+    await store.write([{ type: 'deleteRange', start: keyOf(0), end: keyOf(ROWS / 4) }]);
+    for (let number = 0; number < ROWS / 4; number += 1) model.delete(keyOf(number));
+    await load(store, model, 'second', 8);
+    await store.compact();
+    for (let pass = 0; pass < 2; pass += 1) {
+      await check(snapshot, pinned);
+      await check(store, model);
+      await check(other, others);
+    }
+  });
+
+  it('looks for no file where the index has a row that nobody has written since', async () => {
+    await using store = await open('memory:', options);
+    const model = new Map<string, string>();
+    await load(store, model, 'first');
+    await store.compact();
+    await check(store, model);
+    await load(store, model, 'small commit', 50);
+    using searched = vi.spyOn(Fences.prototype, 'firstHolding');
+    await check(store, model);
+    expect(searched.mock.calls.length).toBeLessThan(ROWS / 5);
   });
 
   it('has it after a merge as it had before, and makes none that nobody had a use for', async () => {

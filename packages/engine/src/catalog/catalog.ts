@@ -34,6 +34,8 @@ export class Catalog {
   readonly #creating = limiter(1);
   readonly #byName = new Map<string, Family>();
   readonly #byNumber = new Map<number, Family>();
+  /** Most calls mean it, and are spared a comparison of names. */
+  #default: Family | undefined;
 
   /** Creates the catalog of a record, bound to what the opener brought. */
   static async of(
@@ -70,8 +72,11 @@ export class Catalog {
    * @throws {ClorthoError} `CLORTHO_INVALID` if there is none.
    */
   byName(name: string | undefined): Family {
-    const family = this.#byName.get(name ?? DEFAULT_FAMILY);
-    if (family !== undefined) return family;
+    const wanted = name ?? DEFAULT_FAMILY;
+    return (wanted === DEFAULT_FAMILY ? this.#default : this.#byName.get(wanted)) ?? this.#refuse(name);
+  }
+
+  #refuse(name: string | undefined): never {
     const known = [...this.#byName.keys()].join(', ');
     throw new ClorthoError(
       'CLORTHO_INVALID',
@@ -174,5 +179,6 @@ export class Catalog {
   #add(family: Family): void {
     this.#byNumber.set(family.record.number, family);
     this.#byName.set(family.record.name, family);
+    if (family.record.name === DEFAULT_FAMILY) this.#default = family;
   }
 }

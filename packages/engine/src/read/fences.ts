@@ -25,6 +25,7 @@ const UNBOUNDED = ABOVE_STEM + 1;
 
 /** The rank of the key that was looked for last. Ranks are written to arrays: one that is returned would be allocated. */
 const sought = new Float64Array(1);
+let made = 0;
 const known = new WeakMap<readonly Bounds[], Fences>();
 
 /** Returns the fences of files whose lower bounds are in order, and whose upper bounds are. `current` must not change. */
@@ -52,6 +53,8 @@ export function currentWithin(
 
 /** See the module. */
 export class Fences {
+  /** A number for these files together, which no others have: it names them without holding them. */
+  readonly run: number = made++;
   readonly #files: readonly Bounds[];
   readonly #stem: Uint8Array;
   /** Of the lower and the upper bound of each file, once a search has come by: there may be more files than reads before the next merge. */

@@ -5,13 +5,16 @@ import type { Sst, SstCursor, SstCursorOptions } from '@clortho/sst';
 
 /** Returns a cursor over the rows of `sst` that `file`, which may be a part of it, shows; within the bounds of `options` too. */
 export function cursorWithin(sst: Sst, file: FileEntry, options?: SstCursorOptions): SstCursor {
-  const { minKey, maxKey } = sst.summary;
-  const isCut = compareBytes(minKey, file.lower) < 0 || !isBelowUpper(file, maxKey);
-  if (!isCut) return sst.cursor(options);
+  if (!isCut(file, sst.summary)) return sst.cursor(options);
   const lower = options?.lower !== undefined && isFromLower(file, options.lower) ? options.lower : file.lower;
   const upper =
     options?.upper !== undefined && isBelowUpper(file, options.upper) ? options.upper : file.upper;
   return sst.cursor({ ...options, lower, upper });
+}
+
+/** Tells whether the bounds of a file hide rows of its object. */
+export function isCut(file: Pick<FileEntry, 'lower' | 'upper'>, { minKey, maxKey }: Sst['summary']): boolean {
+  return !isFromLower(file, minKey) || !isBelowUpper(file, maxKey);
 }
 
 /** Tells whether `key` lies within the bounds of the file. */

@@ -106,9 +106,10 @@ export class KnownRows implements RowShareholder {
     this.#rows = new RowShares(0);
   }
 
-  /** Has the processor fetch what {@link writtenUpTo} looks at, while the caller waits for something else. */
-  prefetch({ low }: Hash64): void {
-    this.#written.prefetch(low | 0);
+  /** Has the processor fetch what {@link find} and {@link writtenUpTo} begin with, while the caller waits for something else. */
+  prefetch(low: number): void {
+    this.#rows.prefetch(low);
+    this.#written.prefetch(low);
   }
 
   /**

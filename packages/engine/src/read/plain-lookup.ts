@@ -3,6 +3,7 @@
  *
  *     delta runs, newest first  ->  current         the first row of the key decides
  *
+ * A key that nobody has written since delta began is asked of the hash index first, for all of current at once.
  * No versions are gathered and no cursor is moved; the row is left where it lies. Whatever needs more (an operand, a
  * file or a block that has to be loaded) is left to `lookup.ts`. Right after a merge its inputs may still answer (`view/stand-ins.ts`).
  *
@@ -11,12 +12,12 @@
  */
 import type { Hash64 } from '@clortho/base';
 import type { CompactionFile } from '@clortho/compaction';
-import type { FamilyFiles } from '@clortho/manifest';
+import { type FamilyFiles, NO_FILES } from '@clortho/manifest';
 import { BLOCKED, END, FoundRow, NEVER, NO_RANGE_DELETE, PUT, ROW, type Sst, type Step } from '@clortho/sst';
 import { isWorthIndexing } from '../view/hash-index.ts';
 import type { Tables } from '../view/tables.ts';
-import { fencesOf } from './fences.ts';
-import { holdsKey, isFromLower, spans } from './file-bounds.ts';
+import { type Fences, fencesOf } from './fences.ts';
+import { holdsKey, isCut, isFromLower, spans } from './file-bounds.ts';
 import { deletedUpTo } from './range-deletes.ts';
 
 /** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
@@ -26,6 +27,15 @@ const FOUND_IN_A_ROW = 8;
 export const INDEXED = 3;
 
 type Outcome = Step | typeof INDEXED;
+type Files = Pick<FamilyFiles, 'delta' | 'current'>;
+
+/** What every lookup wants to know of the files. */
+interface Outline {
+  readonly files: Files;
+  /** Below this timestamp no run of delta has anything to say of a key. Range deletes are not among what is known to have been written. */
+  readonly oldest: number;
+  readonly fences: Fences;
+}
 
 /** See the module. */
 export class PlainLookup {
@@ -34,10 +44,9 @@ export class PlainLookup {
   readonly #tables: Tables;
   /** How many more keys are to be found in current before the next one is expected there. */
   #doubt = FOUND_IN_A_ROW;
-  readonly #oldestByRuns = new WeakMap<readonly CompactionFile[], number>();
-  /** The runs that were looked at last. */
-  #delta: readonly CompactionFile[] = [];
-  #oldest: number = NEVER;
+  readonly #outlines = new WeakMap<Files, Outline>();
+  /** That of the files that were looked at last. */
+  #outline: Outline = outlineOf(NO_FILES);
   #judgedUpTo: number = NEVER;
   /** Whether a file on the way has range deletes around the key. */
   #mayBeDeleted = false;
@@ -47,21 +56,23 @@ export class PlainLookup {
     this.#tables = tables;
   }
 
+  /** Tells whether {@link PlainLookup.find} would return INDEXED for a row of Current, where that shows without a look at any file. */
+  isIndexed(files: Files, key: Uint8Array, low: number, high: number, writtenUpTo: number): boolean {
+    const { oldest, fences } = this.#outlineOf(files);
+    return writtenUpTo < oldest && this.#tables.index.findInRun(fences.run, key, low, high);
+  }
+
   /**
    * Returns ROW or INDEXED if the key has a value, END if it has none, BLOCKED if that cannot be told here. `hash` is that of the key, and
    * above `writtenUpTo` nobody has written it. A row up to `judgedUpTo` is wanted with its timestamp, which the index does not have.
    */
-  find(
-    { delta, current }: Pick<FamilyFiles, 'delta' | 'current'>,
-    key: Uint8Array,
-    hash: Hash64,
-    writtenUpTo: number,
-    judgedUpTo: number,
-  ): Outcome {
+  find(files: Files, key: Uint8Array, hash: Hash64, writtenUpTo: number, judgedUpTo: number): Outcome {
     this.#judgedUpTo = judgedUpTo;
     this.#mayBeDeleted = false;
-    let step = writtenUpTo < this.#oldestOf(delta) ? END : this.#findInDelta(delta, key, hash, writtenUpTo);
-    if (step === END) step = this.#findInCurrent(current, key, hash);
+    const { delta, current } = files;
+    const { oldest, fences } = this.#outlineOf(files);
+    let step = writtenUpTo < oldest ? END : this.#findInDelta(delta, key, hash, writtenUpTo);
+    if (step === END) step = this.#findInCurrent(current, fences, key, hash);
     if (step === ROW && this.found.kind !== PUT) return END;
     return this.#mayBeDeleted && (step === ROW || step === INDEXED)
       ? this.#unlessDeleted(delta, key, step)
@@ -76,18 +87,15 @@ export class PlainLookup {
     return this.found.timestamp < deleted ? END : ROW;
   }
 
-  /** Returns a timestamp below which no run has anything to say of a key. Range deletes are not among what is known to have been written. */
-  #oldestOf(delta: readonly CompactionFile[]): number {
-    if (delta === this.#delta) return this.#oldest;
-    let oldest = this.#oldestByRuns.get(delta);
-    if (oldest === undefined) {
-      oldest = NEVER;
-      for (const file of delta) oldest = Math.min(oldest, file.rangeDeletes > 0 ? 0 : file.minTimestamp);
-      this.#oldestByRuns.set(delta, oldest);
-    }
-    this.#delta = delta;
-    this.#oldest = oldest;
-    return oldest;
+  #outlineOf(files: Files): Outline {
+    if (files !== this.#outline.files) this.#turnTo(files);
+    return this.#outline;
+  }
+
+  #turnTo(files: Files): void {
+    const known = this.#outlines.get(files);
+    this.#outline = known ?? outlineOf(files);
+    if (known === undefined) this.#outlines.set(files, this.#outline);
   }
 
   #findInDelta(
@@ -108,14 +116,15 @@ export class PlainLookup {
     return step;
   }
 
-  #findInCurrent(current: readonly CompactionFile[], key: Uint8Array, hash: Hash64): Outcome {
+  #findInCurrent(current: readonly CompactionFile[], fences: Fences, key: Uint8Array, hash: Hash64): Outcome {
     let step: Outcome = END;
-    const first = fencesOf(current).firstHolding(key);
+    const first = fences.firstHolding(key);
     // Bounds that were shortened may overlap.
     for (let at = first; step === END && at >= 0 && at < current.length; at += 1) {
       const file = current[at] as CompactionFile;
       if (at > first && !isFromLower(file, key)) break;
       step = this.#findIn(file, key, hash, this.#doubt === 0);
+      if (step === INDEXED) this.#noteShown(file, fences.run);
     }
     this.#doubt = step === ROW || step === INDEXED ? Math.max(0, this.#doubt - 1) : FOUND_IN_A_ROW;
     return step;
@@ -134,12 +143,29 @@ export class PlainLookup {
     return step === BLOCKED ? this.#findInStandIns(file, sst, key, hash) : step;
   }
 
+  /** Tells the index that a run has the file in which it has just found a row, and whether the bounds hide any. */
+  #noteShown(file: CompactionFile, run: number): void {
+    const shown = this.#tables.index.places.file;
+    // The row may be a stand-in's.
+    if (shown.run === run || shown.id !== file.id) return;
+    const summary = this.#tables.get(file)?.summary;
+    if (summary === undefined) return;
+    shown.run = run;
+    shown.isWhole = !isCut(file, summary);
+  }
+
   #findInStandIns(file: CompactionFile, sst: Sst, key: Uint8Array, hash: Hash64): Outcome {
     const inputs = this.#tables.standIns.of(file.id);
     if (inputs === undefined || !spans(sst, key)) return BLOCKED;
     // Their range deletes may be in no view any more.
     for (const input of inputs.delta) if (input.rangeDeletes > 0 && holdsKey(input, key)) return BLOCKED;
     const step = this.#findInDelta(inputs.delta, key, hash, NEVER);
-    return step === END ? this.#findInCurrent(inputs.current, key, hash) : step;
+    return step === END ? this.#findInCurrent(inputs.current, fencesOf(inputs.current), key, hash) : step;
   }
+}
+
+function outlineOf(files: Files): Outline {
+  let oldest: number = NEVER;
+  for (const file of files.delta) oldest = Math.min(oldest, file.rangeDeletes > 0 ? 0 : file.minTimestamp);
+  return { files, oldest, fences: fencesOf(files.current) };
 }

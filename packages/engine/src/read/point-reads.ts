@@ -1,7 +1,7 @@
 /**
  * The read of one key in one state of its shard, by the cheapest way that answers.
  *
- *     known rows ──▶ plain lookup ──▶ lookup that does not wait ──▶ lookup that loads
+ *     known rows ──▶ hash index of Current ──▶ plain lookup ──▶ lookup that does not wait ──▶ lookup that loads
  *
  * Invariants:
  * - Every way comes to the same value, and to the same timestamp where that is asked for.
@@ -82,17 +82,18 @@ export class PointReads {
     const hash = this.#hash;
     hashBytes(key, 0, key.length, hash);
     const { known, tables } = this.#context;
-    if (this.#doubt > 0) {
-      this.#doubt -= 1;
-      tables.index.places.prefetch(hash.low | 0);
-      known.prefetch(hash);
-    }
     const files = filesOf(state, family);
+    const low = hash.low | 0;
+    if (this.#doubt > 0) this.#prefetch(low);
     const row = known.find(family, files, asOf ?? state.head.upper, asOf === undefined ? now : 0, key, hash);
     if (row === null) return undefined;
     if (row !== undefined) return valueOfWords(row.words, row.valueStart, row.valueEnd);
     this.#doubt = KNOWN_IN_A_ROW;
-    return this.#search(this.target(state, family, asOf, now), key, hash, reach);
+    const writtenUpTo = known.writtenUpTo(files, hash);
+    const isLasting = asOf === undefined && !mayExpire(family);
+    if (isLasting && this.#plain.isIndexed(files, key, low, hash.high | 0, writtenUpTo))
+      return indexedValue(tables);
+    return this.#search(this.target(state, family, asOf, now), key, hash, writtenUpTo, reach);
   }
 
   /** Returns what a lookup reads where {@link peek} has no answer. */
@@ -134,9 +135,16 @@ export class PointReads {
     }
   }
 
-  #search(target: LookupTarget, key: Uint8Array, hash: Hash64, reach: Reach): Peeked {
+  /** A processor looks some two hundred instructions ahead: only what is asked for within those is fetched side by side. */
+  #prefetch(low: number): void {
+    const { known, tables } = this.#context;
+    this.#doubt -= 1;
+    tables.index.places.prefetch(low);
+    known.prefetch(low);
+  }
+
+  #search(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number, reach: Reach): Peeked {
     const { known, turns } = this.#context;
-    const writtenUpTo = known.writtenUpTo(target.files, hash);
     turns.noteFiles(target.files.delta.length);
     const isPlain = target.time.latest && target.family.record.kind === 'kv';
     const value = isPlain ? this.#searchPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
@@ -158,8 +166,7 @@ export class PointReads {
         writtenUpTo,
         mayEnd ? judgedUpTo(family, time) : NO_FLOOR,
       );
-      const { places } = target.tables.index;
-      if (step === INDEXED) return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
+      if (step === INDEXED) return indexedValue(target.tables);
       if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
       if (mayEnd && hasExpired(family, key, found.timestamp, found.valueBytes, found, time.expiryAt))
         return undefined;
@@ -215,6 +222,11 @@ export function filesOf({ files }: ShardState, { record }: Family): FamilyFiles 
 /** Makes a version of what a lookup found. */
 export function toVersion(resolved: Resolved): FoundVersion {
   return { value: valueOf(resolved), timestamp: resolved.timestamp };
+}
+
+/** Returns the value that the hash index shows. */
+function indexedValue({ index: { places } }: Tables): OwnBytes {
+  return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
 }
 
 /** Returns up to which timestamp a row may have expired. */

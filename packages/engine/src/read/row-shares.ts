@@ -65,6 +65,11 @@ export class RowShares {
       this.#others.push({ pieces: new Array<undefined>(this.#piecesPerShare), made: 0 });
   }
 
+  /** See {@link RowCache.prefetch}; of the first share, which is mostly the only one. */
+  prefetch(low: number): void {
+    this.#first.prefetch(low);
+  }
+
   /** Returns the cache that has the row of a key, and shows it. */
   find(space: number, key: Uint8Array, low: number, high: number): RowCache | undefined {
     if (this.#first.find(space, key, low, high)) return this.#first;

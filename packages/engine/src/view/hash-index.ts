@@ -85,23 +85,19 @@ export class HashIndex {
   }
 
   /**
-   * As {@link RowPlaces.find}, but a row that was found twice lately is not found the third time: whoever searches for it may keep a copy
-   * where it is found faster still.
+   * As {@link RowPlaces.find} in a file, but a row that was found twice lately is not found the third time: whoever searches for it may keep a
+   * copy where it is found faster still.
    */
-  find(file: string, key: Uint8Array, hash: Hash64): boolean {
-    const { places } = this;
-    if (!places.find(file, key, hash)) return false;
-    const { mark } = places;
-    const now = this.#tick();
-    const isAgain = ((now - mark) & TICK) <= 1;
-    if (isAgain && (mark & TWICE) !== 0) {
-      places.mark = longBefore(now);
-      return false;
-    }
-    places.mark = isAgain ? now | TWICE : now;
-    this.#hits += 1;
-    this.#foundBytes += places.valueEnd - places.valueStart + ROW_OVERHEAD_BYTES;
-    return true;
+  find(file: string, key: Uint8Array, { low, high }: Hash64): boolean {
+    if (!this.places.find(file, key, low | 0, high | 0)) return false;
+    if (this.#count()) return true;
+    this.places.mark = longBefore(this.#tick());
+    return false;
+  }
+
+  /** The same in a run. A row that it passes over as the third is passed over in its file as well, which is asked next. */
+  findInRun(run: number, key: Uint8Array, low: number, high: number): boolean {
+    return this.places.find(run, key, low, high) && this.#count();
   }
 
   /** Hears that a row had to be searched for in a block that the cache was asked for. */
@@ -127,6 +123,19 @@ export class HashIndex {
   clear(): void {
     this.places.free();
     this.places = new RowPlaces(0);
+  }
+
+  /** Counts the row that was found, unless it was found twice lately. Tells whether it did. */
+  #count(): boolean {
+    const { places } = this;
+    const { mark } = places;
+    const now = this.#tick();
+    const isAgain = ((now - mark) & TICK) <= 1;
+    if (isAgain && (mark & TWICE) !== 0) return false;
+    places.mark = isAgain ? now | TWICE : now;
+    this.#hits += 1;
+    this.#foundBytes += places.valueEnd - places.valueStart + ROW_OVERHEAD_BYTES;
+    return true;
   }
 
   #tick(): number {

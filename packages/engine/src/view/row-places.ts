@@ -4,9 +4,12 @@
  *     slots    [ tag, key length | handle, value length | key start, value start ]     from where the hash says, within a window
  *                                    │
  *     handles  [ file | keys | values ]                                                of a block
+ *                 │
+ *     files    [ id | run ]                                                            who names a run need not find the file first
  *
  * Invariants:
  * - What is found is the newest row of the key in the file, and a put. What is not found may be there all the same.
+ * - A run finds only rows that it shows: none of a file that its bounds cut.
  * - No handle is used twice: a slot of a block that was let go of finds nothing, and is free.
  */
 import {
@@ -53,14 +56,24 @@ const homes = new Int32Array(ROWS_AT_ONCE);
 const names = new Int32Array(ROWS_AT_ONCE);
 const rowHash: Hash64 = { low: 0, high: 0 };
 
-const NO_FILE = '';
 const NO_WORDS = new DataView(new ArrayBuffer(0));
 
 /** What a table has of a file: its blocks with their handles, and how many slots they take. */
-interface PlacedFile {
+interface PlacedFile extends Shown {
   readonly handles: Map<Block, number>;
   rows: number;
 }
+
+/** Where a file was seen last. */
+export interface Shown {
+  readonly id: string;
+  /** The number of a run that has it, … */
+  run: number;
+  /** … and whether that shows all of its rows. */
+  isWhole: boolean;
+}
+
+const NO_FILE = placedFile('');
 
 /** See the module. */
 export class RowPlaces {
@@ -71,9 +84,11 @@ export class RowPlaces {
   rows = 0;
   readonly slots: number;
   readonly #words: Int32Array;
+  /** Of the upper bits of a hash, which are as many as the largest table needs. */
+  readonly #homesPerHash: number = 0;
   readonly #files = new Map<string, PlacedFile>();
   /** By handle. Not one object for each: that would be one more wait. */
-  readonly #fileOf: string[] = [NO_FILE];
+  readonly #fileOf: PlacedFile[] = [NO_FILE];
   readonly #keysOf: DataView[] = [NO_WORDS];
   readonly #valuesOf: DataView[] = [NO_WORDS];
   #blocks = 0;
@@ -84,12 +99,18 @@ export class RowPlaces {
   /** Makes an empty table of so many slots: none, or more than a few. */
   constructor(slots: number) {
     this.slots = slots;
+    this.#homesPerHash = (slots - WINDOW_SLOTS + 1) / SLOTS_MAX;
     this.#words = new Int32Array(unfilledMemory(slots * SLOT_BYTES));
   }
 
   /** See {@link valueStart}. */
   get valueWords(): DataView {
     return this.#valuesOf[(this.#words[this.#found + 1] as number) >>> HANDLE_SHIFT] as DataView;
+  }
+
+  /** The file of the row that was found last. */
+  get file(): Shown {
+    return this.#fileOf[(this.#words[this.#found + 1] as number) >>> HANDLE_SHIFT] as PlacedFile;
   }
 
   /** Nine bits that the row that was found last keeps for the caller. */
@@ -118,8 +139,8 @@ export class RowPlaces {
     if (this.rows > 0) fetched[0] = this.#words[this.#homeOf(low) + 1] as number;
   }
 
-  /** Looks for the newest row of a key in a file; `hash` is that of the key. */
-  find(file: string, key: Uint8Array, { low, high }: Hash64): boolean {
+  /** Looks for the newest row of a key in the file with an id, or in those that the run with a number shows whole. `low` and `high` are the halves of its hash. */
+  find(where: string | number, key: Uint8Array, low: number, high: number): boolean {
     if (this.rows === 0 || key.length > KEY_BYTES_MAX) return false;
     const words = this.#words;
     const name = nameOf(high, key.length);
@@ -127,8 +148,10 @@ export class RowPlaces {
     for (let at = home; at < home + WINDOW_SLOTS * SLOT_WORDS; at += SLOT_WORDS) {
       const handle = (words[at + 1] as number) >>> HANDLE_SHIFT;
       if (handle === 0) return false;
-      const isNamed = (words[at] as number) >>> NAME_SHIFT === name && this.#fileOf[handle] === file;
-      if (isNamed && this.#show(at, handle, key)) return true;
+      if ((words[at] as number) >>> NAME_SHIFT !== name) continue;
+      const file = this.#fileOf[handle] as PlacedFile;
+      const isMeant = typeof where === 'string' ? file.id === where : file.run === where && file.isWhole;
+      if (isMeant && this.#show(at, handle, key)) return true;
     }
     return false;
   }
@@ -147,12 +170,12 @@ export class RowPlaces {
 
   /** Holds a block that there is room for, and gives its rows slots with this mark, unless that was done before. */
   add(file: string, block: Block, mark: number): void {
-    const placed = this.#files.get(file) ?? { handles: new Map<Block, number>(), rows: 0 };
+    const placed = this.#files.get(file) ?? placedFile(file);
     if (placed.handles.has(block)) return;
     const handle = this.#fileOf.length;
     this.#files.set(file, placed);
     placed.handles.set(block, handle);
-    this.#fileOf.push(file);
+    this.#fileOf.push(placed);
     const keys = new DataView(block.keyBytes.buffer, block.keyBytes.byteOffset, block.keyBytes.length);
     this.#keysOf.push(keys);
     this.#valuesOf.push(block.valueWords);
@@ -188,7 +211,7 @@ export class RowPlaces {
 
   /** Returns the first word of the window of a hash. */
   #homeOf(low: number): number {
-    return ((((low >>> 6) * (this.slots - WINDOW_SLOTS + 1)) / 2 ** 26) | 0) * SLOT_WORDS;
+    return Math.imul((low >>> 6) * this.#homesPerHash, SLOT_WORDS);
   }
 
   #hasHandles(): boolean {
@@ -252,6 +275,10 @@ export class RowPlaces {
       if (this.#fileOf[(this.#words[at + 1] as number) >>> HANDLE_SHIFT] === NO_FILE) return at;
     return -1;
   }
+}
+
+function placedFile(id: string): PlacedFile {
+  return { id, run: -1, isWhole: false, handles: new Map(), rows: 0 };
 }
 
 /** Tells whether a row, not the first, is a put, has another key than the one before, and fits a slot. */

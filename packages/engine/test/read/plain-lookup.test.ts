@@ -21,6 +21,7 @@ import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { fileEntryOf } from '../../src/commit/file-entry-of.ts';
 import { open } from '../../src/index.ts';
+import { holdsKey } from '../../src/read/file-bounds.ts';
 import { PlainLookup } from '../../src/read/plain-lookup.ts';
 import { NO_FLOOR } from '../../src/read/read-time.ts';
 import { HashIndex } from '../../src/view/hash-index.ts';
@@ -145,6 +146,41 @@ it('passes over runs that came after the last write of a key, but not over their
   expect(lookUp([run, run], 98).slice(0, 2)).toEqual([1, 1]);
   expect(lookUp([run, run], 99).slice(0, 2)).toEqual([0, 0]);
   expect(lookUp([{ ...run, rangeAt: 1 }, run], 98).slice(0, 2)).toEqual([1, 'none']);
+});
+
+it('asks the index for all of current, and is shown no row that bounds hide, or another run has', () => {
+  const rows = Array.from({ length: KEYS }, (_, number): Row => {
+    return { key: keyOf(number), timestamp: 1, kind: PUT, value: Uint8Array.of(number) };
+  });
+  const { bytes, summary } = encodeSst(rows);
+  const tree = { id: 'file', family: 0, tier: 'current', level: 0, run: 0, uniform: false } as const;
+  const whole = fileEntryOf(summary, tree);
+  const cut = fc.tuple(fc.nat(KEYS), fc.nat(KEYS)).map(([one, other]) => {
+    return [{ ...whole, lower: keyOf(Math.min(one, other)), upper: keyOf(Math.max(one, other)) }];
+  });
+  const run = fc.oneof(cut, fc.constant([whole]), fc.constant<FileEntry[]>([]));
+  const read = fc.tuple(fc.nat(2), fc.nat(KEYS));
+  let direct = 0;
+  fc.assert(
+    fc.property(fc.tuple(run, run, run), fc.array(read, { minLength: 50, maxLength: 50 }), (runs, reads) => {
+      const sst = Sst.openBytes(bytes);
+      const index = new HashIndex(blockCache({ bytesMax: 2 ** 20, weigh: ({ weight }) => weight }));
+      const tables = { index, standIns: new StandIns(), get: () => sst } as unknown as Tables;
+      const lookup = new PlainLookup(tables);
+      const states = runs.map((current) => ({ delta: [], current }));
+      while (index.stats.rows === 0) find(lookup, { delta: [], current: [whole] }, 0, 0);
+      for (const [state, number] of reads) {
+        const [files, key, hash] = [states[state] as FamilyFiles, keyOf(number), { low: 0, high: 0 }];
+        hashBytes(key, 0, key.length, hash);
+        const isShown = number < KEYS && files.current.some((file) => holdsKey(file, key));
+        const isDirect = lookup.isIndexed(files, key, hash.low | 0, hash.high | 0, 0);
+        if (isDirect) expect(index.places.valueWords.getUint8(index.places.valueStart)).toBe(number);
+        expect(isDirect || find(lookup, files, number, 0) !== END).toBe(isShown);
+        direct += Number(isDirect);
+      }
+    }),
+  );
+  expect(direct).toBeGreaterThan(100);
 });
 
 it('makes no index of range deletes for a key without a row', async () => {
