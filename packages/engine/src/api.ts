@@ -155,6 +155,8 @@ export interface WarmResult {
   readonly files: number;
   /** How many stored bytes were brought to disk, or as blocks into memory; what was there before does not count. */
   readonly bytes: number;
+  /** About how many were not there after their turn, for want of room; 0 if all were. A file whose index found none counts whole. */
+  readonly missingBytes: number;
 }
 
 /** How far warming is. */

@@ -72,7 +72,7 @@ describe('warming a store', () => {
     expect(await getsOf(scene, () => rowsOf(store.scan()))).toBe(0);
     expect(await getsOf(scene, () => rowsOf(store.scan({ reverse: true })))).toBe(0);
     expect(await getsOf(scene, () => store.warm())).toBe(0);
-    expect(await store.warm()).toEqual({ files, bytes: 0 });
+    expect(await store.warm()).toEqual({ files, bytes: 0, missingBytes: 0 });
     await store.close();
   });
 
@@ -86,9 +86,9 @@ describe('warming a store', () => {
     let result: unknown;
     // A GET per file, of all of it.
     expect(await getsOf(scene, async () => (result = await store.warm()))).toBe(files);
-    expect(result).toEqual({ files, bytes: totals.delta.bytes + totals.current.bytes });
+    expect(result).toEqual({ files, bytes: totals.delta.bytes + totals.current.bytes, missingBytes: 0 });
     expect(await getsOf(scene, () => rowsOf(store.scan()))).toBe(0);
-    expect(await store.warm()).toEqual({ files, bytes: 0 });
+    expect(await store.warm()).toEqual({ files, bytes: 0, missingBytes: 0 });
     await store.close();
     const next = await open('memory:', options);
     expect(await getsOf(scene, () => rowsOf(next.scan()))).toBe(0);
@@ -155,7 +155,45 @@ describe('warming a store', () => {
     await writer.write(Array.from({ length: ROWS }, (_, row) => put(row)));
     const diskCache = { directory: await temporaryDirectory(), bytesMax: 3 * MIB };
     await using store = await open('memory:', { ...quiet, ...backends, diskCache });
-    expect(await store.warm()).toEqual({ files: 1, bytes: expect.toSatisfy((bytes: number) => bytes > MIB) });
+    const { files, bytes, missingBytes } = await store.warm();
+    expect(files).toBe(1);
+    expect(bytes).toBeGreaterThan(MIB);
+    expect((bytes + missingBytes) / (await store.stats()).totals.delta.bytes).toBeCloseTo(1, 1);
+  });
+
+  it.each<[string, OpenOptions, number?]>([
+    ['no memory for blocks', { cacheBytes: 0 }],
+    ['little', { cacheBytes: MIB }],
+    ['none for indexes', { tableBytes: 0 }],
+    ['plenty', {}],
+    ['a small disk', { cacheBytes: 0 }, 1.5 * MIB],
+    ['a large disk', { cacheBytes: 0 }, 64 * MIB],
+  ])('tells whether reads will still take requests, with %s', async (_, budgets, bytesMax) => {
+    const scene = await newScene();
+    for (const range of [{ gte: keyOf(1000), lt: keyOf(1100) }, {}]) {
+      const diskCache =
+        bytesMax === undefined ? undefined : { directory: await temporaryDirectory(), bytesMax };
+      await using store = await open('memory:', { ...quiet, ...scene, ...budgets, diskCache });
+      const { missingBytes } = await store.warm(range);
+      const again = await store.warm(range);
+      expect(again.missingBytes > 0).toBe(missingBytes > 0);
+      expect((await getsOf(scene, () => rowsOf(store.scan(range)))) > 0).toBe(missingBytes > 0);
+    }
+  });
+
+  it('tells how much has found no room beside what was warmed before', async () => {
+    await using store = await open('memory:', { ...quiet, ...(await newScene()), cacheBytes: 2 * MIB });
+    const { totals } = await store.stats();
+    const [first, second] = [await store.warm(), await store.warm({ gte: keyOf(ROWS / 2) })];
+    const all = totals.delta.bytes + totals.current.bytes;
+    expect((first.bytes + first.missingBytes) / all).toBeCloseTo(1, 1);
+    expect(second.missingBytes).toBeGreaterThan(all / 4);
+  });
+
+  it('misses nothing of files that are in memory whole', async () => {
+    await using store = await open('memory:', { ...quiet, cacheBytes: 0 });
+    await store.write([put(1)]);
+    expect(await store.warm()).toMatchObject({ files: 1, missingBytes: 0 });
   });
 
   it('stops before the disk is full', async () => {
@@ -189,7 +227,7 @@ describe('warming a store', () => {
   it('is of a family, ends by its signal, and refuses bad ranges', async () => {
     const scene = await newScene(1);
     const store = await open('memory:', { ...quiet, ...scene, families: { other: {} } });
-    expect(await store.family('other').warm()).toEqual({ files: 0, bytes: 0 });
+    expect(await store.family('other').warm()).toEqual({ files: 0, bytes: 0, missingBytes: 0 });
     expect(await codeOf(() => store.warm({ signal: AbortSignal.abort() }))).toBe('CLORTHO_ABORTED');
     expect(await codeOf(() => store.warm({ gte: 'b', lt: 'a' }))).toBe('CLORTHO_INVALID');
     expect(await codeOf(() => store.warm({ family: 'none' }))).toBe('CLORTHO_INVALID');

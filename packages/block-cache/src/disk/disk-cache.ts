@@ -140,6 +140,12 @@ export interface DiskCache {
    * @throws {ClorthoError} `CLORTHO_ABORTED`.
    */
   protect(object: CachedObject, options?: WarmOptions): Promise<void>;
+  /**
+   * Returns how many bytes of a range are neither cached nor about to be written. No page is read for that: one that is damaged passes for cached.
+   *
+   * @throws {ClorthoError} `CLORTHO_ABORTED`.
+   */
+  missing(object: CachedObject, options?: WarmOptions): Promise<number>;
   /** Removes an object. Fetches of it that are in flight reach their callers and not the cache; a `warm` of it goes on. */
   delete(object: CachedObject): Promise<void>;
   /** Resolves once every page that waits to be written has been, or has not been kept. */
@@ -301,6 +307,16 @@ function diskCache({
         throwIfAborted(signal);
         await store.hasRoomFor(key, signal);
       }
+    },
+    async missing(object, { offset = 0, length = object.bytes - offset, signal } = {}) {
+      let missing = 0;
+      for (const key of keysOf(object, offset, length)) {
+        throwIfAborted(signal);
+        if (writer.find(key) !== undefined || (await store.has(key, signal))) continue;
+        const start = key.page * pageBytes;
+        missing += Math.min(start + key.length, offset + length) - Math.max(start, offset);
+      }
+      return missing;
     },
     async delete(object) {
       const keys = keysOf(object, 0, object.bytes);

@@ -56,6 +56,8 @@ export interface PageStore {
   read(key: PageKey, range: PageRange, take: TakeBytes, signal?: AbortSignal): Promise<boolean>;
   /** As `read`, at once, where that takes no waiting. What is wrong with a slot is left for `read` to find. */
   peek(key: PageKey, range: PageRange, take: TakeBytes): boolean;
+  /** Tells whether the page seems to be there. This is not asking for it. */
+  has(key: PageKey, signal?: AbortSignal): Promise<boolean>;
   /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for lately. This is asking for it. */
   hasRoomFor(key: PageKey, signal?: AbortSignal): Promise<boolean>;
   /** Tells whether none of these pages, of which ranges were just missed, would be taken in. Then these misses are remembered. */
@@ -250,6 +252,10 @@ export function pageStore(
       giveMemory(memory);
       return isFound;
     },
+    async has(key, signal) {
+      const set = await refresh(setOf(key), signal);
+      return set?.tags.includes(key.tag) === true;
+    },
     async hasRoomFor(key, signal) {
       const set = await refresh(setOf(key), signal);
       return set !== undefined && canWarm(set, key.tag, mayGrow());
@@ -313,6 +319,7 @@ export function noPages(): PageStore {
     counters: noCounts(),
     read: () => Promise.resolve(false),
     peek: () => false,
+    has: () => Promise.resolve(false),
     hasRoomFor: () => Promise.resolve(false),
     refuses: () => false,
     write: () => Promise.resolve(false),

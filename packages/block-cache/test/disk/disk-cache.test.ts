@@ -285,7 +285,12 @@ describe('warming', () => {
     const { cache } = await opened(16);
     const { fetch, asked } = fetchOf(object);
     await cache.put(object, 0, bytesOf(object, 0, PAGE));
+    expect(await cache.missing(object)).toBe(object.bytes - PAGE);
+    expect(await cache.missing(object, { offset: 10, length: object.bytes - 20 })).toBe(
+      object.bytes - PAGE - 10,
+    );
     expect(await cache.warm(object, fetch)).toBe(object.bytes - PAGE);
+    expect(await cache.missing(object)).toBe(0);
     expect(asked).toEqual([[PAGE, 4 * PAGE + 1000]]);
     expect(await cache.warm(object, fetch)).toBe(0);
     expectBytes(await cache.get(object, 0, object.bytes), bytesOf(object, 0, object.bytes));

@@ -207,6 +207,12 @@ export class StoredFiles {
       await this.#diskFor(file)?.protect(this.#cached(file), { offset, length, signal });
   }
 
+  /** Returns how many bytes of a part of a file would take a request. */
+  async missing(file: StoredFile, { offset, bytes: length }: Extent, signal?: AbortSignal): Promise<number> {
+    if (file.content !== undefined) return 0;
+    return (await this.#diskFor(file)?.missing(this.#cached(file), { offset, length, signal })) ?? length;
+  }
+
   /** Removes files from disk that no view will ask for again. */
   forget(files: Iterable<StoredFile>): void {
     for (const file of files) {

@@ -378,6 +378,15 @@ export class Tables implements Shareholder {
     for (let ordinal = first; ordinal < end; ordinal += 1) this.#blocks.protect(number + ordinal);
   }
 
+  /** Returns how many of the blocks `[first, end)` of a file are not cached. */
+  missingBlocks({ id }: FileEntry, first: number, end: number): number {
+    const number = this.#numbers.get(id);
+    let missing = 0;
+    for (let ordinal = first; ordinal < end; ordinal += 1)
+      if (number === undefined || !this.#blocks.has(number + ordinal)) missing += 1;
+    return missing;
+  }
+
   /** Offers a block of a file to the index, if it is in the cache. */
   indexBlock({ id }: FileEntry, ordinal: number): void {
     const number = this.#numbers.get(id);

@@ -48,9 +48,10 @@ interface Destination {
   /** How many bytes are sure to fit, about. */
   room(): number;
   protect(file: FileEntry): Promise<void>;
-  /** Returns how many bytes were not there before. */
-  bring(file: FileEntry): Promise<number>;
+  bring(file: FileEntry): Promise<Brought>;
 }
+
+type Brought = Omit<WarmResult, 'files'>;
 
 /** How many files are read at the same time, each a stretch at a time. */
 const FILES_AT_ONCE = 4;
@@ -105,12 +106,14 @@ function disk(
       await files.protect(file, extent, signal);
     },
     async bring(file) {
-      const { offset, bytes } = await extentOf(file);
-      const claimed = Math.min(bytes, room, files.diskRoom);
+      const extent = await extentOf(file);
+      const claimed = Math.min(extent.bytes, room, files.diskRoom);
       room -= claimed;
-      const kept = claimed > 0 ? await files.warm(file, { offset, bytes: claimed }, signal) : 0;
-      if (tables.hasRoomFor(file)) await tables.open(file, signal);
-      return kept;
+      const bytes = claimed > 0 ? await files.warm(file, { ...extent, bytes: claimed }, signal) : 0;
+      const sst = tables.hasRoomFor(file) ? await tables.open(file, signal) : undefined;
+      // Of a file that was to come whole, the range may need a part only.
+      const needed = sst?.extentOf(interval.start, interval.end) ?? extent;
+      return { bytes, missingBytes: await files.missing(file, needed, signal) };
     },
   };
 }
@@ -132,11 +135,18 @@ function memory(
     if (sst !== undefined) tables.protect(file, ...sst.blocksWithin(interval.start, interval.end));
     await pace.step();
   };
+  const isAtHand = (file: FileEntry): boolean => file.content !== undefined || tables.isWhole(file);
+  /** As if all blocks were of one size. */
+  const missingOf = (file: FileEntry, sst: Sst): number => {
+    const [first, end] = sst.blocksWithin(interval.start, interval.end);
+    const missing = isAtHand(file) ? 0 : tables.missingBlocks(file, first, end);
+    return missing && Math.ceil((sst.extentOf(interval.start, interval.end).bytes * missing) / (end - first));
+  };
   return {
     room: () => tables.blockRoom,
     protect,
     async bring(file) {
-      if (!tables.hasRoomFor(file)) return 0;
+      if (!tables.hasRoomFor(file)) return { bytes: 0, missingBytes: isAtHand(file) ? 0 : file.bytes };
       const sst = await tables.open(file, signal);
       const onLoaded = (_: number, ordinal: number): unknown => {
         tables.protect(file, ordinal);
@@ -144,9 +154,9 @@ function memory(
       };
       const load = async (): Promise<number> =>
         claim(1) ? sst.load(interval.start, interval.end, claim, signal, onLoaded) : 0;
-      const loaded = await afterOthers(sst, interval, load, signal);
+      const bytes = await afterOthers(sst, interval, load, signal);
       await protect(file); // Readers may have loaded some.
-      return loaded;
+      return { bytes, missingBytes: missingOf(file, sst) };
     },
   };
 }
@@ -159,7 +169,7 @@ async function warmFiles(
   { signal, onProgress }: Pick<WarmOptions, 'signal' | 'onProgress'>,
 ): Promise<WarmResult> {
   const done = new Set<string>();
-  let bytes = 0;
+  const sums = { bytes: 0, missingBytes: 0 };
   let view = await source.atLeast({ atLeast: undefined });
   for (const restarts: string[] = []; ; ) {
     const left = filesOf(view, family, interval).filter(({ id }) => !done.has(id));
@@ -170,9 +180,10 @@ async function warmFiles(
         throwIfAborted(signal);
         const brought = await destination.bring(file);
         throwIfAborted(signal);
-        bytes += brought;
+        sums.bytes += brought.bytes;
+        sums.missingBytes += brought.missingBytes;
         done.add(file.id);
-        onProgress?.({ files: done.size, filesTotal, bytes });
+        onProgress?.({ files: done.size, filesTotal, ...sums });
       });
     const fitting = Math.floor((IN_VAIN_FRACTION * destination.room()) / SMALL_BYTES_MAX);
     try {
@@ -182,7 +193,7 @@ async function warmFiles(
         left.filter((file) => !isSmall(file)),
         FILES_AT_ONCE,
       );
-      return { files: done.size, bytes };
+      return { files: done.size, ...sums };
     } catch (error) {
       view = await viewAfter(source, error, view, restarts, signal);
     }
