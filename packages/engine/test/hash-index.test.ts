@@ -2,6 +2,7 @@
 import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom } from '@clortho/base';
 import { blockCache } from '@clortho/block-cache';
 import { type Block, DELETE, encodeSst, FoundRow, MERGE, PUT, type Row, Sst } from '@clortho/sst';
+import { virtualClock } from '@clortho/testkit';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
@@ -288,6 +289,21 @@ describe('a store with a hash index', () => {
       await check(store, model);
       await check(other, others);
     }
+  });
+
+  it('shows no row to a read of the past before it, nor one that has expired', async () => {
+    const clock = virtualClock();
+    await using store = await open('memory:', { ...options, clock, families: { short: { ttlMs: 60_000 } } });
+    const [model, none] = [new Map<string, string>(), new Map<string, string>()];
+    const { timestamp } = await store.put('earlier', '');
+    await load(store, model, 'first');
+    await load(store, model, 'first', 1, 'short');
+    await store.compact();
+    await check(store, model);
+    await check({ getMany: (keys) => store.getMany(keys, { asOf: timestamp }) }, none);
+    await check(store.family('short'), model);
+    await clock.advance(61_000);
+    await check(store.family('short'), none);
   });
 
   it('looks for no file where the index has a row that nobody has written since', async () => {

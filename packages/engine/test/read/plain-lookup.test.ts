@@ -22,7 +22,7 @@ import { expect, it, vi } from 'vitest';
 import { fileEntryOf } from '../../src/commit/file-entry-of.ts';
 import { open } from '../../src/index.ts';
 import { holdsKey } from '../../src/read/file-bounds.ts';
-import { PlainLookup } from '../../src/read/plain-lookup.ts';
+import { INDEXED, PlainLookup } from '../../src/read/plain-lookup.ts';
 import { NO_FLOOR } from '../../src/read/read-time.ts';
 import { HashIndex } from '../../src/view/hash-index.ts';
 import { StandIns } from '../../src/view/stand-ins.ts';
@@ -52,8 +52,23 @@ function runArbitrary(kinds: readonly RowKind[], hasRanges: boolean): fc.Arbitra
   });
 }
 
+/** Of every key its number. */
+const PUTS = Array.from({ length: KEYS }, (_, number): Row => {
+  return { key: keyOf(number), timestamp: 1, kind: PUT, value: Uint8Array.of(number) };
+});
+
+function newIndex(bytesMax = 2 ** 20): HashIndex {
+  return new HashIndex(blockCache({ bytesMax, weigh: ({ weight }) => weight }));
+}
+
+function isIndexed(lookup: PlainLookup, files: Omit<FamilyFiles, 'history'>, number: number): boolean {
+  const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
+  hashBytes(key, 0, key.length, hash);
+  return lookup.isIndexed(files, key, hash.low | 0, hash.high | 0, 0);
+}
+
 function lookupIn(ssts: ReadonlyMap<string, Sst>, standIns: StandIns): PlainLookup {
-  const index = new HashIndex(blockCache({ bytesMax: 0, weigh: ({ weight }) => weight }));
+  const index = newIndex(0);
   return new PlainLookup({ index, standIns, get: ({ id }: FileEntry) => ssts.get(id) } as unknown as Tables);
 }
 
@@ -149,10 +164,7 @@ it('passes over runs that came after the last write of a key, but not over their
 });
 
 it('asks the index for all of current, and is shown no row that bounds hide, or another run has', () => {
-  const rows = Array.from({ length: KEYS }, (_, number): Row => {
-    return { key: keyOf(number), timestamp: 1, kind: PUT, value: Uint8Array.of(number) };
-  });
-  const { bytes, summary } = encodeSst(rows);
+  const { bytes, summary } = encodeSst(PUTS);
   const tree = { id: 'file', family: 0, tier: 'current', level: 0, run: 0, uniform: false } as const;
   const whole = fileEntryOf(summary, tree);
   const cut = fc.tuple(fc.nat(KEYS), fc.nat(KEYS)).map(([one, other]) => {
@@ -164,16 +176,15 @@ it('asks the index for all of current, and is shown no row that bounds hide, or 
   fc.assert(
     fc.property(fc.tuple(run, run, run), fc.array(read, { minLength: 50, maxLength: 50 }), (runs, reads) => {
       const sst = Sst.openBytes(bytes);
-      const index = new HashIndex(blockCache({ bytesMax: 2 ** 20, weigh: ({ weight }) => weight }));
+      const index = newIndex();
       const tables = { index, standIns: new StandIns(), get: () => sst } as unknown as Tables;
       const lookup = new PlainLookup(tables);
       const states = runs.map((current) => ({ delta: [], current }));
       while (index.stats.rows === 0) find(lookup, { delta: [], current: [whole] }, 0, 0);
       for (const [state, number] of reads) {
-        const [files, key, hash] = [states[state] as FamilyFiles, keyOf(number), { low: 0, high: 0 }];
-        hashBytes(key, 0, key.length, hash);
-        const isShown = number < KEYS && files.current.some((file) => holdsKey(file, key));
-        const isDirect = lookup.isIndexed(files, key, hash.low | 0, hash.high | 0, 0);
+        const files = states[state] as FamilyFiles;
+        const isShown = number < KEYS && files.current.some((file) => holdsKey(file, keyOf(number)));
+        const isDirect = isIndexed(lookup, files, number);
         if (isDirect) expect(index.places.valueWords.getUint8(index.places.valueStart)).toBe(number);
         expect(isDirect || find(lookup, files, number, 0) !== END).toBe(isShown);
         direct += Number(isDirect);
@@ -266,4 +277,22 @@ it('asks stand-ins only between the first and the last row of their output', asy
   // Nor where a range delete of theirs has left with the merge.
   standIns.begin([{ ...input.entry, tier: 'delta', rangeDeletes: 1 }], ['output']);
   expect(find(lookup, { delta: [], current: [output.entry] }, 1, NEVER)).toBe(BLOCKED);
+});
+
+it('takes no stand-in for a file of the run that it has answered for', async () => {
+  const { bytes, summary } = encodeSst(PUTS);
+  const tree = { family: 0, tier: 'current', level: 0, run: 0, uniform: false } as const;
+  const input = fileEntryOf(summary, { id: 'input', ...tree });
+  const output = fileEntryOf(summary, { id: 'output', ...tree });
+  const read = async (offset: number, length: number) => bytes.subarray(offset, offset + length);
+  const cold = await Sst.open({ read }, { size: bytes.length, tailBytes: output.tailBytes });
+  const warm = Sst.openBytes(bytes);
+  const [index, standIns] = [newIndex(), new StandIns()];
+  const get = ({ id }: FileEntry): Sst => (id === 'input' ? warm : cold);
+  const lookup = new PlainLookup({ index, standIns, get } as unknown as Tables);
+  while (index.stats.rows === 0) find(lookup, { delta: [], current: [input] }, 0, 0);
+  standIns.begin([input], ['output']);
+  const merged = { delta: [], current: [output] };
+  expect(find(lookup, merged, 1, 0)).toBe(INDEXED);
+  expect(isIndexed(lookup, merged, 2)).toBe(false);
 });
