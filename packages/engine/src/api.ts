@@ -151,7 +151,7 @@ export interface WarmOptions extends KeyRange, CallOptions {
 
 /** What warming came to. */
 export interface WarmResult {
-  /** How many files the range meets. */
+  /** How many files reads of the range ask. */
   readonly files: number;
   /** How many stored bytes were brought to disk, or as blocks into memory; what was there before does not count. */
   readonly bytes: number;

@@ -103,16 +103,16 @@ describe('a large index', () => {
   it('is tried again after a file could not be read', async () => {
     const backends = newBackends();
     await (await newStore(backends)).close();
-    let isRefusing = false;
-    const objects = hookedObjects(backends.objects, () => {
-      if (isRefusing) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'refused');
+    let refused: string | undefined;
+    const objects = hookedObjects(backends.objects, (_, key) => {
+      if (key === refused) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'refused');
     });
     await using store = await open('memory:', { ...backends, objects, readOnly: true });
-    // The rows are at hand, and the range deletes are not.
-    await store.warm({ gte: 'z' });
-    isRefusing = true;
+    // The rows can be read, and the range deletes cannot.
+    const files = (await store.stats()).shards[0]?.families[0]?.entries;
+    refused = `sst/${files?.find(({ rangeDeletes }) => rangeDeletes > 0)?.id}.sst`;
     expect(await codeOf(() => rowsOf(store.scan()))).toBe('CLORTHO_UNAVAILABLE');
-    isRefusing = false;
+    refused = undefined;
     expect(await rowsOf(store.scan())).toHaveLength(1);
   });
 });

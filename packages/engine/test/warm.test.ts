@@ -190,6 +190,45 @@ describe('warming a store', () => {
     expect(second.missingBytes).toBeGreaterThan(all / 4);
   });
 
+  it('leaves a scan no request for the row beyond its range, in either direction', async () => {
+    const scene = await newScene(1);
+    for (let row = 1000; row < 1070; row += 1) {
+      await using store = await open('memory:', { ...quiet, ...scene });
+      const range = { gte: keyOf(row), lt: keyOf(row + 200) };
+      await store.warm(range);
+      expect(await getsOf(scene, () => rowsOf(store.scan(range)))).toBe(0);
+      expect(await getsOf(scene, () => rowsOf(store.scan({ ...range, reverse: true })))).toBe(0);
+    }
+  });
+
+  it.each(['memory', 'disk'])('in %s leaves a scan no request for range deletes elsewhere', async (where) => {
+    const scene = await newScene(1);
+    await using writer = await open('memory:', { ...quiet, ...scene });
+    await writer.write([{ type: 'deleteRange', start: keyOf(100), end: keyOf(300) }]);
+    const diskCache = where === 'disk' ? { directory: await temporaryDirectory() } : undefined;
+    await using store = await open('memory:', { ...quiet, ...scene, diskCache });
+    const range = { gte: keyOf(6000), lt: keyOf(6100) };
+    expect((await store.warm(range)).missingBytes).toBe(0);
+    expect(await getsOf(scene, () => rowsOf(store.scan(range)))).toBe(0);
+  });
+
+  it('brings of a file that was split what either shard shows, and nothing that neither does', async () => {
+    const options = { ...quiet, ...newBackends(), tuning: { threads: 0 } };
+    await using writer = await open('memory:', options);
+    await writer.write(Array.from({ length: ROWS }, (_, row) => put(row)));
+    await writer.compact();
+    const all = (await writer.stats()).totals.current.bytes;
+    const shareWarmed = async (): Promise<number> => {
+      await using store = await open('memory:', options);
+      return (await store.warm()).bytes / all;
+    };
+    await writer.splitShard(0, keyOf(ROWS / 2));
+    expect(await shareWarmed()).toBeCloseTo(1, 1);
+    await writer.write([{ type: 'deleteRange', start: keyOf(ROWS / 2), end: keyOf(ROWS) }]);
+    await writer.compact();
+    expect(await shareWarmed()).toBeCloseTo(0.5, 1);
+  });
+
   it('misses nothing of files that are in memory whole', async () => {
     await using store = await open('memory:', { ...quiet, cacheBytes: 0 });
     await store.write([put(1)]);

@@ -43,12 +43,18 @@ export interface WarmContext {
   readonly turns: Turns;
 }
 
+/** A file, and the keys that are wanted of it; of one whose range deletes alone are wanted, none. */
+interface Part {
+  readonly file: FileEntry;
+  readonly keys: KeyInterval;
+}
+
 /** Where one call brings files. */
 interface Destination {
   /** How many bytes are sure to fit, about. */
   room(): number;
-  protect(file: FileEntry): Promise<void>;
-  bring(file: FileEntry): Promise<Brought>;
+  protect(part: Part): Promise<void>;
+  bring(part: Part): Promise<Brought>;
 }
 
 type Brought = Omit<WarmResult, 'files'>;
@@ -72,57 +78,44 @@ export async function warmRange(
   const { refreshed } = context.turns;
   if (refreshed !== undefined) await abortable(refreshed, options.signal);
   if (context.files.diskRoom > 0) {
-    const result = await warmFiles(
-      context.source,
-      disk(context, interval, options.signal),
-      family,
-      interval,
-      options,
-    );
+    const result = await warmFiles(context.source, disk(context, options.signal), family, interval, options);
     // It may have turned out to be full, or broken.
     if (context.files.diskRoom > 0) return result;
   }
-  return warmFiles(context.source, memory(context, interval, options.signal), family, interval, options);
+  return warmFiles(context.source, memory(context, options.signal), family, interval, options);
 }
 
-function disk(
-  { tables, files }: WarmContext,
-  interval: KeyInterval,
-  signal: AbortSignal | undefined,
-): Destination {
+function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): Destination {
   let room = files.diskRoom;
   let unprotected = room;
   // A whole file is fetched first, so that its tail is found on disk.
-  const extentOf = async (file: FileEntry): Promise<Extent> =>
-    file.bytes > WHOLE_BYTES_MAX && !isInside(file, interval)
-      ? (await tables.openAside(file, signal)).extentOf(interval.start, interval.end)
+  const extentOf = async ({ file, keys }: Part): Promise<Extent> =>
+    file.bytes > WHOLE_BYTES_MAX && !isInside(file, keys)
+      ? (await tables.openAside(file, signal)).extentOf(keys.start, keys.end)
       : { offset: 0, bytes: file.bytes };
   return {
     room: () => room,
-    async protect(file) {
+    async protect(part) {
       if (unprotected <= 0) return;
-      const extent = await extentOf(file);
+      const extent = await extentOf(part);
       unprotected -= extent.bytes;
-      await files.protect(file, extent, signal);
+      await files.protect(part.file, extent, signal);
     },
-    async bring(file) {
-      const extent = await extentOf(file);
+    async bring(part) {
+      const { file, keys } = part;
+      const extent = await extentOf(part);
       const claimed = Math.min(extent.bytes, room, files.diskRoom);
       room -= claimed;
       const bytes = claimed > 0 ? await files.warm(file, { ...extent, bytes: claimed }, signal) : 0;
       const sst = tables.hasRoomFor(file) ? await tables.open(file, signal) : undefined;
       // Of a file that was to come whole, the range may need a part only.
-      const needed = sst?.extentOf(interval.start, interval.end) ?? extent;
+      const needed = sst?.extentOf(keys.start, keys.end) ?? extent;
       return { bytes, missingBytes: await files.missing(file, needed, signal) };
     },
   };
 }
 
-function memory(
-  { tables, clock }: WarmContext,
-  interval: KeyInterval,
-  signal: AbortSignal | undefined,
-): Destination {
+function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined): Destination {
   const pace = new Pace(clock, 1);
   let isFull = false;
   /** Of the room that there is now: reads, and other calls, fill it as well. */
@@ -130,35 +123,40 @@ function memory(
     isFull ||= !tables.shed(weight);
     return !isFull;
   };
-  const protect = async (file: FileEntry): Promise<void> => {
-    const sst = tables.isRead(file) ? tables.get(file) : undefined;
-    if (sst !== undefined) tables.protect(file, ...sst.blocksWithin(interval.start, interval.end));
+  const protect = async (part: Part): Promise<void> => {
+    const sst = tables.isRead(part.file) ? tables.get(part.file) : undefined;
+    if (sst !== undefined) tables.protect(part.file, ...blocksOf(sst, part));
     await pace.step();
   };
   const isAtHand = (file: FileEntry): boolean => file.content !== undefined || tables.isWhole(file);
-  /** As if all blocks were of one size. */
-  const missingOf = (file: FileEntry, sst: Sst): number => {
-    const [first, end] = sst.blocksWithin(interval.start, interval.end);
-    const missing = isAtHand(file) ? 0 : tables.missingBlocks(file, first, end);
-    return missing && Math.ceil((sst.extentOf(interval.start, interval.end).bytes * missing) / (end - first));
-  };
   return {
     room: () => tables.blockRoom,
     protect,
-    async bring(file) {
+    async bring(part) {
+      const { file, keys } = part;
       if (!tables.hasRoomFor(file)) return { bytes: 0, missingBytes: isAtHand(file) ? 0 : file.bytes };
       const sst = await tables.open(file, signal);
+      const [first, end] = blocksOf(sst, part);
       const onLoaded = (_: number, ordinal: number): unknown => {
         tables.protect(file, ordinal);
         return pace.step();
       };
       const load = async (): Promise<number> =>
-        claim(1) ? sst.load(interval.start, interval.end, claim, signal, onLoaded) : 0;
-      const bytes = await afterOthers(sst, interval, load, signal);
-      await protect(file); // Readers may have loaded some.
-      return { bytes, missingBytes: missingOf(file, sst) };
+        claim(1) ? sst.loadBlocks(first, end, claim, signal, onLoaded) : 0;
+      const bytes = await afterOthers(sst, keys, load, signal);
+      await protect(part); // Readers may have loaded some.
+      const missing = isAtHand(file) ? 0 : tables.missingBlocks(file, first, end);
+      // As if all blocks were of one size.
+      return { bytes, missingBytes: missing && Math.ceil((missing * file.bytes) / file.blocks) };
     },
   };
+}
+
+/** Returns the blocks `[first, end)` that scans of a part come to: they see that a range has ended by the row beyond it. */
+function blocksOf(sst: Sst, { file, keys }: Part): readonly [number, number] {
+  if (isEmptyInterval(keys)) return [0, 0];
+  const [first, end] = sst.blocksWithin(keys.start, keys.end);
+  return [Math.max(0, first - 1), Math.min(file.blocks, end + 1)];
 }
 
 async function warmFiles(
@@ -172,25 +170,25 @@ async function warmFiles(
   const sums = { bytes: 0, missingBytes: 0 };
   let view = await source.atLeast({ atLeast: undefined });
   for (const restarts: string[] = []; ; ) {
-    const left = filesOf(view, family, interval).filter(({ id }) => !done.has(id));
+    const left = partsOf(view, family, interval).filter(({ file }) => !done.has(file.id));
     const filesTotal = done.size + left.length;
-    const bringAll = (some: readonly FileEntry[], atOnce: number): Promise<void> =>
+    const bringAll = (some: readonly Part[], atOnce: number): Promise<void> =>
       overlapping(some.length, atOnce, async (index) => {
-        const file = some[index] as FileEntry;
+        const part = some[index] as Part;
         throwIfAborted(signal);
-        const brought = await destination.bring(file);
+        const brought = await destination.bring(part);
         throwIfAborted(signal);
         sums.bytes += brought.bytes;
         sums.missingBytes += brought.missingBytes;
-        done.add(file.id);
+        done.add(part.file.id);
         onProgress?.({ files: done.size, filesTotal, ...sums });
       });
     const fitting = Math.floor((IN_VAIN_FRACTION * destination.room()) / SMALL_BYTES_MAX);
     try {
-      await overlapping(left.length, FILES_AT_ONCE, (index) => destination.protect(left[index] as FileEntry));
+      await overlapping(left.length, FILES_AT_ONCE, (index) => destination.protect(left[index] as Part));
       await bringAll(left.filter(isSmall), Math.max(FILES_AT_ONCE, Math.min(SMALL_FILES_AT_ONCE, fitting)));
       await bringAll(
-        left.filter((file) => !isSmall(file)),
+        left.filter((part) => !isSmall(part)),
         FILES_AT_ONCE,
       );
       return { files: done.size, ...sums };
@@ -218,19 +216,32 @@ async function afterOthers(
   return own.finally(() => loads.delete(own));
 }
 
-/** Returns the files that a read of the newest state may ask for these keys, each object once. */
-function filesOf(view: StoreView, { record }: Family, interval: KeyInterval): FileEntry[] {
-  const files = new Map<string, FileEntry>();
+/** Returns what reads of the newest state may ask for these keys, each object once. A scan opens all files with range deletes of its shard. */
+function partsOf(view: StoreView, { record }: Family, interval: KeyInterval): Part[] {
+  const parts = new Map<string, Part>();
   view.shards.forEach((state, position) => {
     if (isEmptyInterval(intersectIntervals(interval, shardInterval(view, position)))) return;
     const { delta, current } = state.files.get(record.number) ?? NO_FILES;
-    for (const file of [...delta, ...current]) if (overlaps(file, interval)) files.set(file.id, file);
+    for (const file of [...delta, ...current]) {
+      if (file.rangeDeletes === 0 && !overlaps(file, interval)) continue;
+      const keys = intersectIntervals(interval, { start: file.lower, end: file.upper });
+      parts.set(file.id, { file, keys: spanning(keys, parts.get(file.id)?.keys ?? keys) });
+    }
   });
-  return [...files.values()];
+  return [...parts.values()];
 }
 
-function isSmall({ bytes }: FileEntry): boolean {
-  return bytes <= SMALL_BYTES_MAX;
+/** Returns the least interval that has all keys of both. */
+function spanning(one: KeyInterval, other: KeyInterval): KeyInterval {
+  if (isEmptyInterval(one)) return other;
+  if (isEmptyInterval(other)) return one;
+  const start = compareBytes(one.start, other.start) <= 0 ? one.start : other.start;
+  if (one.end === undefined || other.end === undefined) return { start, end: undefined };
+  return { start, end: compareBytes(one.end, other.end) >= 0 ? one.end : other.end };
+}
+
+function isSmall({ file }: Part): boolean {
+  return file.bytes <= SMALL_BYTES_MAX;
 }
 
 function isInside({ lower, upper }: FileEntry, { start, end }: KeyInterval): boolean {
