@@ -179,7 +179,7 @@ it('asks the index for all of current, and is shown no row that bounds hide, or 
       const index = newIndex();
       const tables = { index, standIns: new StandIns(), get: () => sst } as unknown as Tables;
       const lookup = new PlainLookup(tables);
-      const states = runs.map((current) => ({ delta: [], current }));
+      const states = runs.map((current): FamilyFiles => ({ delta: [], current, history: [] }));
       while (index.stats.rows === 0) find(lookup, { delta: [], current: [whole] }, 0, 0);
       for (const [state, number] of reads) {
         const files = states[state] as FamilyFiles;
