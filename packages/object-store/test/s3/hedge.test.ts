@@ -196,7 +196,9 @@ test('a GET that hangs is answered by its hedge, and given up on the wire', asyn
 test('a hedge does not wait behind the GETs that came later', async () => {
   const { server, store } = await testBucket({ clock: systemClock, concurrency: 2, hedge: { quantile: 0 } });
   await Promise.all(['slow', 'other'].map((key) => store.put(key, bytesOf('v'))));
-  for (let warm = 0; warm < 20; warm += 1) await store.get('other');
+  // None of the first 16 GETs of a size is hedged, so however slow these are, they leave a budget of three.
+  for (const range of [{ length: 1 }, {}])
+    for (let warm = 0; warm < 16; warm += 1) await store.get('other', range);
   const keys: string[] = [];
   server.faults.onRequest = ({ key }) => {
     const hangs = key === 'slow' && !keys.includes(key);
