@@ -152,11 +152,11 @@ function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined)
   };
 }
 
-/** Returns the blocks `[first, end)` that scans of a part come to: they see that a range has ended by the row beyond it. */
+/** Returns the blocks `[first, end)` that scans of a part come to: they see that a range has ended by the row beyond it. Below it, the index includes that row already. */
 function blocksOf(sst: Sst, { file, keys }: Part): readonly [number, number] {
   if (isEmptyInterval(keys)) return [0, 0];
   const [first, end] = sst.blocksWithin(keys.start, keys.end);
-  return [Math.max(0, first - 1), Math.min(file.blocks, end + 1)];
+  return [first, Math.min(file.blocks, end + 1)];
 }
 
 async function warmFiles(
