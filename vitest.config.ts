@@ -25,6 +25,8 @@ export default defineConfig({
     // Modules have no state of their own, so files can share a process. With one for each, two fifths of all the time
     // went into starting processes and loading the same modules a hundred times.
     isolate: false,
+    // Other packages are loaded as a user's Node loads them. Rewritten by Vite, every use of an import is a call of a getter.
+    server: { deps: { external: [/\/packages\/[^/]+\/dist\//] } },
     setupFiles: [
       'scripts/test/equal-bytes.ts',
       'scripts/test/leave-nothing.ts',
