@@ -13,6 +13,8 @@
  *
  * Warming takes free ways, and then those whose pages this process has not written or asked for in ten minutes, the longest idle first.
  *
+ * Every search for a way, and the hand, begins where the tag of the new page says. Processes take no locks: from way 0 on, they would choose the same ones in step.
+ *
  * A way that the disk failed to write keeps uses without a tag. So it is passed over until the hand took them away, as from
  * the others: a bad spot, or a hole that a full disk has no room for, is tried again after a few rounds.
  *
@@ -50,7 +52,8 @@ export interface PageSet {
   /** By ghost: where in the page the read began and ended that missed it; both 0 if it was pushed out. */
   readonly missedFrom: Uint32Array;
   readonly missedTo: Uint32Array;
-  hand: number;
+  /** None until a page has had to go. */
+  hand: number | undefined;
   ghostHand: number;
 }
 
@@ -74,7 +77,7 @@ export function pageSet(ways: number, clock: Clock = systemClock): PageSet {
     ghosts: new Uint32Array(ways),
     missedFrom: new Uint32Array(ways),
     missedTo: new Uint32Array(ways),
-    hand: 0,
+    hand: undefined,
     ghostHand: 0,
   };
 }
@@ -116,18 +119,26 @@ export function takeBackWay(set: PageSet, way: number, tag: number): boolean {
 
 /**
  * Returns a way that no page has, and that can be written as far as anybody knows; -1 if there is none. Without `mayGrow`, none is
- * as long as there are pages to push out.
+ * as long as there are pages to push out. One that was written before goes first: it takes no more of the disk.
  */
-export function openWay(set: PageSet, mayGrow: boolean): number {
-  if (!mayGrow && set.tags.some((held) => held !== 0)) return -1;
-  return set.tags.findIndex((held, way) => held === 0 && set.taken[way] === 0 && set.uses[way] === 0);
+export function openWay(set: PageSet, tag: number, mayGrow: boolean): number {
+  const { tags, taken, uses, changedAt } = set;
+  if (!mayGrow && tags.some((held) => held !== 0)) return -1;
+  let found = -1;
+  for (let step = 0; step < tags.length; step += 1) {
+    const way = (tag + step) % tags.length;
+    if (tags[way] !== 0 || taken[way] !== 0 || uses[way] !== 0) continue;
+    if (changedAt[way] !== 0) return way;
+    if (found < 0) found = way;
+  }
+  return found;
 }
 
 /** Tells whether warming can bring a page in. One that is there cannot be, and is wanted. */
 export function canWarm(set: PageSet, tag: number, mayGrow: boolean): boolean {
   const held = set.tags.indexOf(tag);
   if (held >= 0) want(set, held);
-  return held < 0 && (openWay(set, mayGrow) >= 0 || unwantedWay(set) >= 0);
+  return held < 0 && (openWay(set, tag, mayGrow) >= 0 || unwantedWay(set, tag) >= 0);
 }
 
 /**
@@ -135,10 +146,10 @@ export function canWarm(set: PageSet, tag: number, mayGrow: boolean): boolean {
  * which nothing was missed before, lately, is taken in only where a way is free; see {@link openWay}.
  */
 export function takeWay(set: PageSet, tag: number, missed?: Missed, mayGrow = true): TakenWay | undefined {
-  const free = openWay(set, mayGrow);
+  const free = openWay(set, tag, mayGrow);
   if (free >= 0) return take(set, free);
   if (missed === 'nothing') {
-    const unwanted = unwantedWay(set);
+    const unwanted = unwantedWay(set, tag);
     return unwanted < 0 ? undefined : take(set, unwanted);
   }
   if (missed !== undefined && isStranger(set, tag, missed)) {
@@ -147,7 +158,7 @@ export function takeWay(set: PageSet, tag: number, missed?: Missed, mayGrow = tr
   }
   const ghost = set.ghosts.indexOf(tag);
   if (ghost >= 0) set.ghosts[ghost] = 0;
-  const victim = findVictim(set);
+  const victim = findVictim(set, tag);
   if (victim === undefined) return undefined;
   haunt(set, set.tags[victim] as number, NO_RANGE);
   return take(set, victim);
@@ -192,11 +203,14 @@ function want({ wantedUntil, clock }: PageSet, way: number): void {
   wantedUntil[way] = clock.monotonic() / 1000 + WANTED_SECONDS;
 }
 
-function unwantedWay({ tags, wantedUntil, clock }: PageSet): number {
+function unwantedWay({ tags, wantedUntil, clock }: PageSet, tag: number): number {
   let found = -1;
   let earliest = Math.floor(clock.monotonic() / 1000) + 1;
-  for (const [way, until] of wantedUntil.entries())
+  for (let step = 0; step < tags.length; step += 1) {
+    const way = (tag + step) % tags.length;
+    const until = wantedUntil[way] as number;
     if (tags[way] !== 0 && until < earliest) [found, earliest] = [way, until];
+  }
   return found;
 }
 
@@ -209,10 +223,10 @@ function take(set: PageSet, way: number): TakenWay {
 }
 
 // Every round takes a use from every way, so the first page without any turns up in as many rounds as uses can count.
-function findVictim(set: PageSet): number | undefined {
+function findVictim(set: PageSet, tag: number): number | undefined {
   const ways = set.tags.length;
   for (let steps = ways * (USES_MAX + 1); steps > 0; steps -= 1) {
-    const way = set.hand;
+    const way = set.hand ?? tag % ways;
     set.hand = (way + 1) % ways;
     const uses = set.uses[way] as number;
     if (uses > 0) set.uses[way] = uses - 1;

@@ -263,7 +263,9 @@ export function pageStore(
     refuses(keys, missedOf) {
       const isRefused = (key: PageKey): boolean => {
         const set = known.get(setOf(key));
-        return set !== undefined && openWay(set, mayGrow()) < 0 && isStranger(set, key.tag, missedOf(key));
+        return (
+          set !== undefined && openWay(set, key.tag, mayGrow()) < 0 && isStranger(set, key.tag, missedOf(key))
+        );
       };
       if (!keys.every(isRefused)) return false;
       for (const key of keys) turnAway(known.get(setOf(key)) as PageSet, key.tag, missedOf(key));

@@ -1,12 +1,11 @@
 /** A disk that is full, broken, read-only or gone: the cache is off for a while, says so once, and reads go on. */
 import { describe, expect, it } from 'vitest';
-import { bytesOf, expectBytes, fetchOf, gateAt, objectOf, opened, PAGE } from './fixture.ts';
+import { bytesOf, expectBytes, fetchOf, gateAt, objectOf, opened, PAGE, wayAt, wayOf } from './fixture.ts';
 import { type Call, MemoryFiles } from './memory-files.ts';
 
 const object = objectOf('sst/one.sst', 4 * PAGE);
 const other = objectOf('sst/two.sst', 4 * PAGE);
 const PAGE_OF_OTHER = bytesOf(other, 0, PAGE);
-const slotAt = (way: number): number => 8192 + way * (4096 + PAGE);
 const failing =
   (code: string, ...calls: Call[]) =>
   (call: Call) =>
@@ -101,7 +100,10 @@ describe('a full disk', () => {
   it('that has no room for more pages takes them in place of others, and more once it has', async () => {
     const { cache, files, kinds } = await opened(64);
     await cache.put(object, 0, bytesOf(object, 0, object.bytes));
-    files.fault = (call, position) => (call === 'write' && position >= slotAt(4) ? 'ENOSPC' : undefined);
+    const written = new Set([-1, ...[0, 1, 2, 3].map((page) => wayOf(files, object, page))]);
+    const { length } = files.content;
+    files.fault = (call, position) =>
+      call === 'write' && !written.has(wayAt(position)) ? 'ENOSPC' : undefined;
     const putAll = async (): Promise<number> => {
       let kept = 0;
       for (let each = 0; each < 40; each += 1) {
@@ -112,12 +114,12 @@ describe('a full disk', () => {
     };
     expect(await putAll()).toBeGreaterThanOrEqual(20);
     expect(kinds()).toEqual([]);
-    expect(files.content.length).toBeLessThanOrEqual(slotAt(4));
+    expect(files.content.length).toBe(length);
 
-    files.fault = () => undefined;
+    files.fault = (call, position) => void (call === 'write' && written.add(wayAt(position)));
     for (let round = 0; round < 5; round += 1) await putAll();
     expect(await putAll()).toBe(40);
-    expect(files.content.length).toBeGreaterThan(slotAt(40));
+    expect(written.size).toBeGreaterThan(40);
   });
 
   it('does not fetch more than it is asked for while nothing is kept', async () => {
@@ -156,7 +158,7 @@ describe('a broken disk', () => {
   it('whose tags can still be read stops reads all the same', async () => {
     const { cache, files, kinds } = await opened(16);
     await cache.put(object, 0, bytesOf(object, 0, object.bytes));
-    files.fault = (call, position) => (call === 'read' && position >= slotAt(0) ? 'EIO' : undefined);
+    files.fault = (call, position) => (call === 'read' && wayAt(position) >= 0 ? 'EIO' : undefined);
     const { fetch } = fetchOf(object);
     for (let round = 0; round < 10; round += 1) {
       expectBytes(await cache.read(object, 5, 100, fetch), bytesOf(object, 5, 100));
@@ -173,7 +175,9 @@ describe('a broken disk', () => {
     const early = cache.get(object, 0, 10);
     await gate.reached;
     files.gate = () => Promise.resolve();
-    files.fault = (call, position) => (call === 'read' && position >= slotAt(1) ? 'EIO' : undefined);
+    const good = [-1, wayOf(files, object, 0)];
+    files.fault = (call, position) =>
+      call === 'read' && !good.includes(wayAt(position)) ? 'EIO' : undefined;
     for (const page of [1, 2, 3]) await cache.get(object, page * PAGE, 10);
     gate.open();
     expectBytes(await early, bytesOf(object, 0, 10));
@@ -185,8 +189,8 @@ describe('a broken disk', () => {
   it('with one bad spot is left alone there', async () => {
     const { cache, files, kinds } = await opened(16);
     await cache.put(object, 0, bytesOf(object, 0, object.bytes));
-    files.fault = (call, position) =>
-      call === 'read' && position >= slotAt(2) && position < slotAt(3) ? 'EIO' : undefined;
+    const bad = wayOf(files, object, 2);
+    files.fault = (call, position) => (call === 'read' && wayAt(position) === bad ? 'EIO' : undefined);
     for (let round = 0; round < 10; round += 1) {
       for (let offset = 0; offset < object.bytes; offset += PAGE) {
         const found = await cache.get(object, offset, PAGE);
@@ -199,8 +203,11 @@ describe('a broken disk', () => {
 
   it('with one spot that cannot be written uses the others', async () => {
     const { cache, files, kinds } = await opened(16);
+    let bad: number | undefined;
     files.fault = (call, position) =>
-      call === 'write' && position >= slotAt(0) && position < slotAt(1) ? 'EIO' : undefined;
+      call === 'write' && wayAt(position) >= 0 && wayAt(position) === (bad ??= wayAt(position))
+        ? 'EIO'
+        : undefined;
     for (let round = 0; round < 5; round += 1) {
       await cache.put(object, 0, bytesOf(object, 0, object.bytes));
     }

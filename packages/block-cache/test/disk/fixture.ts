@@ -1,6 +1,7 @@
 /** Objects whose bytes follow from their names, and a cache of few pages over files in memory. */
 import { abortedError, type Clock, shared } from '@clortho/base';
 import { expect } from 'vitest';
+import { pageKeys } from '../../src/disk/page-key.ts';
 import {
   type CachedObject,
   type DiskCache,
@@ -90,6 +91,20 @@ export async function opened(
     ...options,
   });
   return { cache, files, clock, events, kinds: () => events.map(({ kind }) => kind) };
+}
+
+/** Where the slots of a cache of few pages begin. */
+const FIRST_SLOT = 8192;
+
+/** Returns the way that a position of the file lies in; -1 before the slots. */
+export const wayAt = (position: number): number => Math.floor((position - FIRST_SLOT) / (4096 + PAGE));
+
+/** Returns the way in which a cache of one set has a page of an object. */
+export function wayOf({ content }: MemoryFiles, object: CachedObject, page: number): number {
+  const [key] = pageKeys(object, page * PAGE, page * PAGE + 1, PAGE);
+  const way = new Uint32Array(content.slice(4096, FIRST_SLOT).buffer).indexOf(key?.tag as number);
+  expect(way).not.toBe(-1);
+  return way;
 }
 
 /** Returns a fetch of the object and the ranges that it was asked for. */

@@ -102,12 +102,42 @@ describe('on a skewed trace', () => {
 
 it('a way is open while no page has it, and on a full disk only while there is no page', () => {
   const set = pageSet(2);
-  expect([openWay(set, true), openWay(set, false)]).toEqual([0, 0]);
-  settleWay(set, takeWay(set, 1)?.way as number, 1);
-  expect([openWay(set, true), openWay(set, false)]).toEqual([1, -1]);
+  expect([openWay(set, 2, true), openWay(set, 2, false)]).toEqual([0, 0]);
   settleWay(set, takeWay(set, 2)?.way as number, 2);
-  expect(openWay(set, true)).toBe(-1);
+  expect([openWay(set, 4, true), openWay(set, 4, false)]).toEqual([1, -1]);
+  settleWay(set, takeWay(set, 4)?.way as number, 4);
+  expect(openWay(set, 6, true)).toBe(-1);
 });
+
+it('pages that come and go take no more ways than are there at a time: the rest of the file stays a hole', () => {
+  const set = pageSet(WAYS);
+  const used = new Set<number>();
+  for (let tag = 1; tag < 1000; tag += 1) {
+    const way = takeWay(set, tag)?.way as number;
+    settleWay(set, way, tag);
+    used.add(way);
+    const gone = set.tags.indexOf(tag - 10);
+    if (tag > 10 && takeBackWay(set, gone, tag - 10)) settleWay(set, gone, 0);
+  }
+  expect(used.size).toBe(11);
+});
+
+it.each([
+  ['a free way', 0, undefined],
+  ['an idle page', 1, 'nothing'],
+  ['a victim', 1, undefined],
+] as const)(
+  'two processes with the same tags and other pages seldom choose the same: %s',
+  (_, held, missed) => {
+    const random = seededRandom(5);
+    const choice = (): number | undefined => {
+      const set = pageSet(WAYS);
+      refreshTags(set, new Uint32Array(WAYS).fill(held), 0);
+      return takeWay(set, random.uint32(), missed)?.way;
+    };
+    expect(Array.from({ length: 200 }, () => choice() === choice()).filter(Boolean).length).toBeLessThan(10);
+  },
+);
 
 describe('a page that a scan comes to', () => {
   const full = (): PageSet => {
@@ -130,8 +160,9 @@ describe('a page that a scan comes to', () => {
 
   it('and that was pushed out before is taken in at once', () => {
     const set = full();
+    const before = [...set.tags];
     const { way } = takeWay(set, 5) as { way: number };
-    expect(takeWay(set, way + 1, [0, 10])).toBeDefined();
+    expect(takeWay(set, before[way] as number, [0, 10])).toBeDefined();
   });
 });
 
@@ -144,33 +175,33 @@ describe('ways', () => {
     refreshTags(set, Uint32Array.of(7, 8, 9), 0);
     expect([...set.tags]).toEqual([0, 0, 0]);
     for (const [index, way] of taken.entries()) settleWay(set, way as number, index + 1);
-    expect([...set.tags]).toEqual([1, 2, 3]);
+    expect(taken.map((way) => set.tags[way as number])).toEqual([1, 2, 3]);
   });
 
   it('keep what was written while the tags were being read', () => {
     const set = pageSet(4);
     const since = set.changes;
-    const taken = takeWay(set, 5);
-    settleWay(set, taken?.way as number, 5);
+    const taken = takeWay(set, 4);
+    settleWay(set, taken?.way as number, 4);
     refreshTags(set, Uint32Array.of(0, 6, 0, 0), since);
-    expect([...set.tags]).toEqual([5, 6, 0, 0]);
+    expect([...set.tags]).toEqual([4, 6, 0, 0]);
     refreshTags(set, Uint32Array.of(0, 6, 0, 0), set.changes);
     expect([...set.tags]).toEqual([0, 6, 0, 0]);
   });
 
   it('are freed and taken back for their own tag only', () => {
     const set = pageSet(2);
-    settleWay(set, takeWay(set, 5)?.way as number, 5);
+    settleWay(set, takeWay(set, 4)?.way as number, 4);
     freeWay(set, 0, 6);
     expect(takeBackWay(set, 0, 6)).toBe(false);
-    expect(set.tags[0]).toBe(5);
-    expect(takeBackWay(set, 0, 5)).toBe(true);
+    expect(set.tags[0]).toBe(4);
+    expect(takeBackWay(set, 0, 4)).toBe(true);
     expect([set.tags[0], set.taken[0]]).toEqual([0, 1]);
   });
 
   it('that failed are passed over, and tried again after a few rounds', () => {
     const set = pageSet(3);
-    for (const tag of [1, 2]) failWay(set, takeWay(set, tag)?.way as number, tag);
+    for (const tag of [3, 4]) failWay(set, takeWay(set, tag)?.way as number, tag);
     const ways = [3, 4, 5, 6, 7, 8, 9, 10].map((tag) => {
       const way = takeWay(set, tag)?.way as number;
       settleWay(set, way, tag);
@@ -184,7 +215,7 @@ describe('ways', () => {
     const set = pageSet(3);
     for (const tag of [1, 2, 3]) failWay(set, takeWay(set, tag)?.way as number, tag);
     expect(takeWay(set, 4)).toBeUndefined();
-    expect(takeWay(set, 4)).toEqual({ way: 0, evicted: false });
+    expect(takeWay(set, 4)).toEqual({ way: 1, evicted: false });
     expect(set.ghostHand).toBe(0);
   });
 

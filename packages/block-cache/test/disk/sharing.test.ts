@@ -54,6 +54,17 @@ describe('equal settings', () => {
     expect([one.cache.stats().damaged, two.cache.stats().damaged]).toEqual([0, 0]);
   });
 
+  it('that write at the same moments keep nearly all of their pages', async () => {
+    const one = await opened(200);
+    const two = await opened(200, {}, one.files);
+    const [mine, theirs] = [objectOf('mine', 40 * PAGE), objectOf('theirs', 40 * PAGE)];
+    await Promise.all([
+      one.cache.warm(mine, fetchOf(mine).fetch),
+      two.cache.warm(theirs, fetchOf(theirs).fetch),
+    ]);
+    expect((await one.cache.missing(mine)) + (await two.cache.missing(theirs))).toBeLessThan(8 * PAGE);
+  });
+
   it('that begin together agree on one file', async () => {
     for (let round = 0; round < 20; round += 1) {
       const files = new MemoryFiles();

@@ -1,13 +1,23 @@
 /** A disk that neither answers nor fails: nobody waits for it long, and it is used again once it answers. */
 import { limiter, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
-import { bytesOf, expectBytes, fetchOf, gateAt, ManualClock, objectOf, opened, PAGE } from './fixture.ts';
+import {
+  bytesOf,
+  expectBytes,
+  fetchOf,
+  gateAt,
+  ManualClock,
+  objectOf,
+  opened,
+  PAGE,
+  wayAt,
+  wayOf,
+} from './fixture.ts';
 import { MemoryFiles } from './memory-files.ts';
 
 const object = objectOf('sst/one.sst', 4 * PAGE);
 const other = objectOf('sst/two.sst', 4 * PAGE);
 const all = bytesOf(object, 0, object.bytes);
-const FIRST_SLOT = 8192;
 
 describe('a disk that does not answer', () => {
   it('keeps nobody who wants no cache waiting', async () => {
@@ -210,10 +220,11 @@ describe('a disk that is slow', () => {
     const clock = new ManualClock();
     const { cache, files, kinds } = await opened(16, { clock, idleMs: () => clock.ms, slowMs });
     await cache.put(object, 0, all);
+    const way = wayOf(files, object, 0);
     /** Reads a page so often, each time in `ms`, and returns how often it was there. */
     const hitsOf = async (reads: number, ms: number): Promise<number> => {
       files.gate = async (_, position) => {
-        if (position === FIRST_SLOT) clock.ms += ms;
+        if (wayAt(position) === way) clock.ms += ms;
       };
       const { hits } = cache.stats();
       for (let read = 0; read < reads; read += 1) await cache.get(object, 0, 10);
@@ -284,7 +295,7 @@ describe('a disk that is slow', () => {
       await hitsOf(1, 1);
       await cache.put(other, 0, bytesOf(other, 0, PAGE));
       files.gate = async (call, position) => {
-        if (call === 'read' && position > FIRST_SLOT + 4 * PAGE) await clock.sleep(2400);
+        if (call === 'read' && wayAt(position) === wayOf(files, other, 0)) await clock.sleep(2400);
       };
       const get = cache.get(other, 0, 10);
       await clock.pass(2600);
@@ -327,7 +338,7 @@ describe('a disk that is slow', () => {
       return cache.stats().state;
     };
     files.gate = async (_, position) => {
-      if (position === FIRST_SLOT) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 520);
+      if (wayAt(position) >= 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 520);
     };
     expect(await readFiveTimes()).toBe('on');
     files.gate = () => systemClock.sleep(600);
@@ -337,13 +348,11 @@ describe('a disk that is slow', () => {
 });
 
 describe('one spot that does not answer', () => {
-  /** Never answers reads of the second slot. */
+  /** Never answers reads of the second page's slot. */
   const stuckAt = (files: MemoryFiles): void => {
-    const slot = FIRST_SLOT + 4096 + PAGE;
+    const way = wayOf(files, object, 1);
     files.gate = (call, position) =>
-      call === 'read' && position >= slot && position < slot + 4096 + PAGE
-        ? new Promise(() => undefined)
-        : Promise.resolve();
+      call === 'read' && wayAt(position) === way ? new Promise(() => undefined) : Promise.resolve();
   };
 
   it('is waited for once, and its page is kept elsewhere', async () => {
