@@ -290,8 +290,8 @@ export class SstWriter {
     if (this.#finished) throw finishedError();
     this.#flush();
     this.#finished = true;
-    this.#builder.reset(SPARE_BYTES_MAX);
     const isSpare = this.#options.memory === undefined && spareBuilders.length < SPARE_BUILDERS_MAX;
+    this.#builder.reset(isSpare ? SPARE_BYTES_MAX : 0);
     if (isSpare) spareBuilders.push(this.#builder);
     const { codec, filter, salt, timestampsAbsent, collectors } = this.#options;
     const dataBytes = this.#output.length;
