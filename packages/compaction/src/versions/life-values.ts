@@ -8,6 +8,7 @@
  *     values      ·          | ·          | i  ij ijk        last to first: those of one stretch at a time
  */
 import { type MergeOperator, mergeValues } from '../operator/merge-operator.ts';
+import { foldVersions } from './fold-versions.ts';
 import type { Life } from './lives-of.ts';
 import type { VersionGroup } from './version-group.ts';
 
@@ -18,13 +19,12 @@ const STRETCH_MIN = 64;
 export class LifeValues {
   readonly #group: VersionGroup;
   readonly #operator: MergeOperator | undefined;
-  /** The version onto which the present ones are folded, and how many are, at most. */
+  /** The version onto which the present ones are folded, and how many a stretch has. */
   #base = -1;
-  #folds = 0;
   #length = 0;
-  /** The first value of each stretch so far. */
+  /** The first value of each stretch. */
   #starts: Uint8Array[] = [];
-  #stretch = 0;
+  #stretch = -1;
   /** The values of that stretch. */
   #values: Uint8Array[] = [];
 
@@ -44,29 +44,31 @@ export class LifeValues {
     const folds = base - version;
     if (base !== this.#base) this.#begin(base, folds);
     const stretch = Math.floor(folds / this.#length);
-    while (this.#starts.length <= stretch) this.#fold(this.#starts.length - 1);
-    if (stretch !== this.#stretch) this.#fold(stretch);
+    if (stretch !== this.#stretch) this.#fold(stretch, folds % this.#length);
     return this.#values[folds % this.#length] as Uint8Array;
   }
 
+  /** Finds the first values of all stretches up to the one that has so many folds. */
   #begin(base: number, folds: number): void {
+    const length = Math.max(STRETCH_MIN, Math.ceil(Math.sqrt(folds)));
+    const starts = [this.#group.value(base)];
+    for (let first = base; first - length >= base - folds; first -= length)
+      starts.push(foldVersions(this.#group, first, first - length, this.#operator, starts.at(-1)));
     this.#base = base;
-    this.#folds = folds;
-    this.#length = Math.max(STRETCH_MIN, Math.ceil(Math.sqrt(folds)));
-    this.#starts = [this.#group.value(base)];
-    this.#fold(0);
+    this.#length = length;
+    this.#starts = starts;
+    this.#stretch = -1;
   }
 
-  /** Folds the values of a stretch, and the first one of the next. */
-  #fold(stretch: number): void {
-    const first = stretch * this.#length;
+  /** Makes the values of a stretch, up to the one with so many folds beyond its first. */
+  #fold(stretch: number, folds: number): void {
+    const first = this.#base - stretch * this.#length;
     let value = this.#starts[stretch] as Uint8Array;
     this.#stretch = stretch;
     this.#values = [value];
-    for (let folds = first + 1; folds <= Math.min(first + this.#length, this.#folds); folds += 1) {
-      value = mergeValues(this.#operator, value, this.#group.value(this.#base - folds));
-      if (folds < first + this.#length) this.#values.push(value);
-      else this.#starts[stretch + 1] = value;
+    for (let version = first - 1; version >= first - folds; version -= 1) {
+      value = mergeValues(this.#operator, value, this.#group.value(version));
+      this.#values.push(value);
     }
   }
 }

@@ -16,12 +16,9 @@
  * a put together with ending that row, so a row that an operand ended never stands beside the operand.
  */
 import { DELETE, MERGE, NO_FRAGMENT } from '@clortho/sst';
-import { type MergeOperator, mergeValues } from '../operator/merge-operator.ts';
+import { foldVersions } from './fold-versions.ts';
 import type { VersionGroup } from './version-group.ts';
 import { expiryOf, type VersionRules } from './version-rules.ts';
-
-/** A value that has grown beyond this is not copied once more for every operand. */
-const GROWN_BYTES = 1024;
 
 /** The value `valueBytes[valueStart, valueEnd)` and the timestamp of the version it comes from. */
 export interface Resolved {
@@ -77,28 +74,9 @@ function fold(group: VersionGroup, newest: number, fragment: number, rules: Vers
     oldest += 1;
   }
   if (oldest === newest) return view(group, newest);
-  const value = merged(group, oldest, newest, rules.operator);
+  const value = foldVersions(group, oldest, newest, rules.operator);
   const timestamp = group.timestamps[newest] as number;
   return { timestamp, valueBytes: value, valueStart: 0, valueEnd: value.length, owned: true };
-}
-
-/** Returns what versions come to: one after the other, as merges fold them, and by halves once the value has grown. */
-function merged(
-  group: VersionGroup,
-  oldest: number,
-  newest: number,
-  operator: MergeOperator | undefined,
-): Uint8Array {
-  let value = group.value(oldest);
-  for (let index = oldest - 1; index >= newest; index -= 1) {
-    if (value.length > GROWN_BYTES && index > newest) {
-      const middle = (index + newest) >>> 1;
-      value = mergeValues(operator, value, merged(group, index, middle + 1, operator));
-      return mergeValues(operator, value, merged(group, middle, newest, operator));
-    }
-    value = mergeValues(operator, value, group.value(index));
-  }
-  return value;
 }
 
 function view(group: VersionGroup, index: number): Resolved {

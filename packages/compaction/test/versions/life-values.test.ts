@@ -50,3 +50,22 @@ it('every version comes to its own value, and each operand is folded twice at mo
   expect(folds).toBeLessThan(2 * COUNT);
   expect(values(2999, 3003)).toEqual([3001, 3000, 2999, 2998].map(expected));
 });
+
+it('the newest value of a key that grows is not made by way of all older ones', () => {
+  const rows = Array.from({ length: COUNT }, (_, at): Row => {
+    return { key: encodeUtf8('k'), timestamp: COUNT - at, kind: MERGE, value: new Uint8Array(100) };
+  });
+  const group = new VersionGroup();
+  const cursor = new ArrayCursor(rows);
+  collectGroup(cursor, group, cursor.seekFirst());
+  let bytes = 0;
+  const operator: MergeOperator = {
+    ...appendOperator,
+    merge: (older, newer) => {
+      bytes += older.length + newer.length;
+      return appendOperator.merge(older, newer);
+    },
+  };
+  expect(historyOf(group, 0, COUNT + 1, { operator })[0]?.value).toHaveLength(100 * COUNT);
+  expect(bytes).toBeLessThan(3 * Math.sqrt(COUNT) * 100 * COUNT);
+});
