@@ -125,6 +125,16 @@ describe('warming a store', () => {
     }
   });
 
+  it('does not leave files out for the room that others only seem to take while they are opened', async () => {
+    const scene = await newScene();
+    await using sized = await open('memory:', { ...quiet, ...scene });
+    await sized.warm();
+    const { bytes, entries } = (await sized.stats()).openFiles;
+    await using store = await open('memory:', { ...quiet, ...scene, tableBytes: bytes });
+    await store.warm();
+    expect((await store.stats()).openFiles.entries).toBeGreaterThanOrEqual(entries - 1);
+  });
+
   it('pushes no index out of memory to find a range for the disk', async () => {
     const backends = newBackends();
     await using writer = await open('memory:', { ...quiet, ...backends });

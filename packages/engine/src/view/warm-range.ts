@@ -88,6 +88,7 @@ export async function warmRange(
 function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): Destination {
   let room = files.diskRoom;
   let unprotected = room;
+  const open = openingIfRoom(tables, signal);
   // A whole file is fetched first, so that its tail is found on disk.
   const extentOf = async ({ file, keys }: Part): Promise<Extent> =>
     file.bytes > WHOLE_BYTES_MAX && !isInside(file, keys)
@@ -107,7 +108,7 @@ function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): 
       const claimed = Math.min(extent.bytes, room, files.diskRoom);
       room -= claimed;
       const bytes = claimed > 0 ? await files.warm(file, { ...extent, bytes: claimed }, signal) : 0;
-      const sst = tables.hasRoomFor(file) ? await tables.open(file, signal) : undefined;
+      const sst = await open(file);
       // Of a file that was to come whole, the range may need a part only.
       const needed = sst?.extentOf(keys.start, keys.end) ?? extent;
       return { bytes, missingBytes: await files.missing(file, needed, signal) };
@@ -117,6 +118,7 @@ function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): 
 
 function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined): Destination {
   const pace = new Pace(clock, 1);
+  const open = openingIfRoom(tables, signal);
   let isFull = false;
   /** Of the room that there is now: reads, and other calls, fill it as well. */
   const claim = (weight: number): boolean => {
@@ -134,8 +136,8 @@ function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined)
     protect,
     async bring(part) {
       const { file, keys } = part;
-      if (!tables.hasRoomFor(file)) return { bytes: 0, missingBytes: isAtHand(file) ? 0 : file.bytes };
-      const sst = await tables.open(file, signal);
+      const sst = await open(file);
+      if (sst === undefined) return { bytes: 0, missingBytes: isAtHand(file) ? 0 : file.bytes };
       const [first, end] = blocksOf(sst, part);
       const onLoaded = (_: number, ordinal: number): unknown => {
         tables.protect(file, ordinal);
@@ -149,6 +151,23 @@ function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined)
       // As if all blocks were of one size.
       return { bytes, missingBytes: missing && Math.ceil((missing * file.bytes) / file.blocks) };
     },
+  };
+}
+
+/** Returns what opens a file if it pushes out no other. Those that it is opening are waited for before it says no: they may take less than they seemed to. */
+function openingIfRoom(
+  tables: Tables,
+  signal: AbortSignal | undefined,
+): (file: FileEntry) => Promise<Sst | undefined> {
+  const underWay = new Set<Promise<Sst>>();
+  return async (file) => {
+    while (!tables.hasRoomFor(file)) {
+      if (underWay.size === 0) return undefined;
+      await Promise.allSettled(underWay);
+    }
+    const opening: Promise<Sst> = tables.open(file, signal).finally(() => underWay.delete(opening));
+    underWay.add(opening);
+    return opening;
   };
 }
 
