@@ -163,6 +163,23 @@ it('resolves no more folded rows ahead of its consumer than a chunk has', async 
   expect(ahead).toBe(0);
 });
 
+it('resolves few folded rows ahead of its consumer where they are large', async () => {
+  await using store = await open('memory:', { ...common, tuning: { threads: 0 } });
+  const keys = Array.from({ length: 100 }, (_, row) => keyOf(row));
+  for (const [at, value] of ['y'.repeat(512 * 1024), '+'].entries())
+    await store.write(
+      keys.map((key) => ({ type: 'merge', key, value })),
+      { timestamp: at + 1 },
+    );
+  let [ahead, most, rows] = [0, 0, 0];
+  for await (const _ of store.scan({ prune: { mayMatch: () => true, where: () => ++ahead > 0 } })) {
+    most = Math.max(most, ahead--);
+    rows += 1;
+  }
+  expect(rows).toBe(keys.length);
+  expect(most).toBeLessThanOrEqual(16);
+});
+
 it('does not let a version reappear whose successor ends the block before', async () => {
   const backends = newBackends();
   const tuning = {

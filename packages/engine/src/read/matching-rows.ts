@@ -40,7 +40,8 @@ const STRETCH_ROWS = 32;
 /** The candidates that are checked together take about so much at most, with their chunks; the objects of each take so much. */
 const BATCH_BYTES_MAX = 4 * 1024 * 1024;
 const CANDIDATE_BYTES = 256;
-/** How large a folded row is, only its check tells: no more are checked at once than a chunk has rows. */
+/** How large a folded row is, only its check tells: so many are checked at first, then as many as the last ones say fit a batch, up to the rows of a chunk. */
+const FOLDED_FIRST = 16;
 const FOLDED_MAX = 1024;
 
 /** The hash of the key that is checked: one is done with it before the next begins. */
@@ -69,6 +70,7 @@ export class MatchingRows {
   /** What the candidates and their chunks take, and from how much on they are checked. */
   #bytes = 0;
   #batchBytes = 0;
+  #foldedAtOnce = FOLDED_FIRST;
   /** How many candidates have not stood their checks. */
   #refuted = 0;
   /** The next one is the last. */
@@ -167,7 +169,7 @@ export class MatchingRows {
   #countToCheck(countMax: number): number {
     const end = Math.min(countMax, this.#doubts.length);
     let count = 0;
-    for (let folded = 0; count < end && folded < FOLDED_MAX; count += 1)
+    for (let folded = 0; count < end && folded < this.#foldedAtOnce; count += 1)
       if (this.#doubts[count] === 'folded') folded += 1;
     return count;
   }
@@ -176,7 +178,10 @@ export class MatchingRows {
   async #settle(whole: LookupTarget, rows: readonly ScanRow[], doubts: readonly Doubt[]): Promise<ScanRow[]> {
     /** Of a folded one its row; of another one the newest timestamp that was skipped. */
     const found = new Array<ScanRow | number | undefined>(rows.length);
+    const folded = { rows: 0, bytes: 0 };
     const taken: UseFound<ScanRow | undefined> = (resolved, _, key) => {
+      folded.rows += 1;
+      folded.bytes += CANDIDATE_BYTES + resolved.valueEnd - resolved.valueStart;
       const row = scanRow(key as OwnBytes, valueOf(resolved), resolved.timestamp);
       return this.#takes(row) ? row : undefined;
     };
@@ -195,6 +200,8 @@ export class MatchingRows {
         return this.#hidingFiles(whole, doubt, opened, rows[at] as ScanRow);
       },
     );
+    if (folded.rows > 0)
+      this.#foldedAtOnce = Math.min(FOLDED_MAX, Math.ceil((BATCH_BYTES_MAX * folded.rows) / folded.bytes));
     if (lookups.haveLoaded)
       this.#batchBytes = Math.min(BATCH_BYTES_MAX, 2 * Math.max(this.#batchBytes, this.#bytes));
     const settled: ScanRow[] = [];
