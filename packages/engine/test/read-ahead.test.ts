@@ -399,7 +399,9 @@ describe.each([false, true])('a scan of many small files, backwards=%s', (revers
     const { store, atOnce } = await newStore(areShards);
     // A tail and one stretch of each, but for the first ones.
     expect((await cost(store, FILES * EACH)).gets).toBeLessThanOrEqual(2 * FILES + 5);
-    expect(atOnce()).toBe(areShards ? 1 : 2);
+    // The next file of a shard is opened ahead, and those of several shards.
+    if (areShards) expect(atOnce()).toBeGreaterThan(2);
+    else expect(atOnce()).toBe(2);
   });
 
   it('fetches little of a shard in which its limit ends', async () => {

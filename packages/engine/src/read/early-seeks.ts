@@ -86,7 +86,8 @@ export class EarlySeeks {
   #seek(file: FileEntry, cursor: SstCursor): void {
     this.#cursors.set(file, cursor);
     const load = async (): Promise<void> => {
-      if (cursor.seek(this.#key, this.#asOf) === BLOCKED) await cursor.load(this.#ending.signal);
+      if (cursor.seek(this.#key, this.#asOf) === BLOCKED && !cursor.awaitsAbove(this.#key))
+        await cursor.load(this.#ending.signal);
     };
     const forget = (): void => void this.#loads.delete(cursor);
     this.#loads.set(cursor, load().then(forget, forget));

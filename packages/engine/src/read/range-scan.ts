@@ -41,6 +41,7 @@ import type { Pruning } from './pruning.ts';
 import { ReadTime } from './read-time.ts';
 import { HIDDEN_KEYS_MAX, ShardScan } from './scan-shard.ts';
 import { ShardRange } from './shard-cursor.ts';
+import { openShardsAhead } from './shards-ahead.ts';
 import { checkHorizon, latestTime, mayExpire, nowOf, pastTime, timeOf } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 
@@ -115,6 +116,8 @@ export class RangeScan {
   #left: number;
   /** How many shards of the view, in the order of the scan, are done. */
   #done = 0;
+  /** How many were when files of the next ones were opened. */
+  #openedFrom = 0;
   #shard: ShardScan | undefined;
   /** Why it has started over since it last got any further. */
   #restarts: string[] | undefined;
@@ -337,6 +340,7 @@ export class RangeScan {
     this.#loading = finish();
     // Whoever asks for the next chunk awaits it; if nobody does, nobody is concerned.
     this.#loading.catch(() => undefined);
+    this.#openAhead();
   }
 
   /** Enters the next shard that has keys of the range; `undefined` after the last one. */
@@ -346,22 +350,45 @@ export class RangeScan {
     const [one, other] = [this.#positionAt(low), this.#positionAt(high)];
     this.#done = Math.max(this.#done, Math.min(one, other));
     for (; this.#done <= Math.max(one, other); this.#done += 1) {
-      const position = this.#positionAt(this.#done);
-      const interval = intersectIntervals(this.#rest, shardInterval(this.#view, position));
-      if (isEmptyInterval(interval)) continue;
-      const range = new ShardRange(
-        this.#targetOf(position),
-        interval,
-        this.#options,
-        this.#rowsMax,
-        this.#report,
-        this.#context.turns.look,
-      );
+      const range = this.#rangeAt(this.#done);
+      if (range === undefined) continue;
       this.#shard = new ShardScan(range, this.#context.gaps);
       if (this.#restarts === undefined) this.#shard.resumeReadAhead(this.#blocksAhead());
       return this.#shard;
     }
     return undefined;
+  }
+
+  /** Returns what is left to scan of the shard with a place in the scan, if there is something. */
+  #rangeAt(index: number): ShardRange | undefined {
+    const position = this.#positionAt(index);
+    const interval = intersectIntervals(this.#rest, shardInterval(this.#view, position));
+    if (isEmptyInterval(interval)) return undefined;
+    const { look } = this.#context.turns;
+    return new ShardRange(
+      this.#targetOf(position),
+      interval,
+      this.#options,
+      this.#rowsMax,
+      this.#report,
+      look,
+    );
+  }
+
+  *#rangesFrom(first: number): Generator<ShardRange> {
+    for (let index = first; index < this.#view.shards.length; index += 1) {
+      const range = this.#rangeAt(index);
+      if (range === undefined) return;
+      yield range;
+    }
+  }
+
+  /** Once in a shard. Not where statistics may rule files out, nor in a later view, in which the time of another shard may be gone. */
+  #openAhead(): void {
+    if (this.#openedFrom === this.#done || this.#matching !== undefined || this.#view !== this.#first) return;
+    this.#openedFrom = this.#done;
+    const blocks = this.#blocksAhead();
+    if (blocks > 0) openShardsAhead(this.#rangesFrom(this.#done), blocks, this.#options.signal);
   }
 
   /** Returns for how many more blocks the scan is taken to go on: as many as it has come through, or as its limit lets it. */

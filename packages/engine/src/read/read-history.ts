@@ -11,15 +11,14 @@
  *     pages      [listed  listed     ·  ]
  *                                [listed  listed  listed]
  */
-import { abortable, ClorthoError, equalBytes, type Hash64, hashBytes, throwIfAborted } from '@clortho/base';
+import { ClorthoError } from '@clortho/base';
 import { historyOf, historyWithNewest, VersionGroup, type VersionRules } from '@clortho/compaction';
-import { type FileEntry, horizonOf, type ShardState } from '@clortho/manifest';
-import { BLOCKED, MERGE, MergingCursor, NEVER, ROW, type Sst, type SstCursor, type Turn } from '@clortho/sst';
+import { type FamilyFiles, type FileEntry, horizonOf, type ShardState } from '@clortho/manifest';
+import { BLOCKED, MERGE, NEVER, ROW, type Step, type Turn } from '@clortho/sst';
 import type { HistoryEntry, OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
-import { overlapping } from '../overlapping.ts';
-import { OPENINGS_AHEAD_MAX } from '../view/tables.ts';
 import { holdsKey } from './file-bounds.ts';
+import { KeyVersions } from './key-versions.ts';
 import type { LookupTarget } from './lookup.ts';
 import { loadRangeDeletes } from './range-deletes.ts';
 
@@ -28,8 +27,6 @@ const PAGE_BYTES = 1024 * 1024;
 const PAGE_VERSIONS = 1024;
 /** Many want only the newest: the first page has so many, and each has so many times those of the last. */
 const PAGE_GROWTH = 4;
-/** Files beyond so many are opened in turns. */
-const AT_ONCE_MAX = 32;
 
 type Listed = ReturnType<typeof historyOf>;
 
@@ -54,15 +51,15 @@ export async function* readHistory(
 ): AsyncGenerator<HistoryEntry> {
   // The newest values are counted from the very newest one.
   const read = span.versions > 0 ? { ...span, to: NEVER } : span;
-  const cursors = await cursorsFor(target, key, read, turn, signal);
-  if (cursors.length === 0) return;
+  const files = filesWith(target.files, key, read);
+  if (files.length === 0) return;
+  const stored = new KeyVersions(target.tables, files, key, read.to, turn);
   try {
     const rangeDeletes = await loadRangeDeletes(target.tables, target.files.delta, signal);
-    const rules = target.family.rulesWith(rangeDeletes);
-    for await (const page of pagesOf(new MergingCursor(cursors, turn), key, rules, read, signal))
+    for await (const page of pagesOf(stored, target.family.rulesWith(rangeDeletes), read, signal))
       yield* entriesOf(page.filter(({ timestamp }) => timestamp < span.to));
   } finally {
-    for (const cursor of cursors) cursor.release();
+    stored.close();
   }
 }
 
@@ -81,40 +78,23 @@ export function checkStillKept({ record }: Family, first: ShardState, later: Sha
   );
 }
 
-async function cursorsFor(
-  { tables, files }: Pick<LookupTarget, 'tables' | 'files'>,
+function filesWith(
+  { delta, current, history }: FamilyFiles,
   key: Uint8Array,
   span: HistorySpan,
-  turn: Turn | undefined,
-  signal: AbortSignal | undefined,
-): Promise<SstCursor[]> {
-  const hash: Hash64 = { low: 0, high: 0 };
-  hashBytes(key, 0, key.length, hash);
-  const holding = [...files.delta, ...files.current, ...files.history].filter(
+): FileEntry[] {
+  return [...delta, ...current, ...history].filter(
     (file) =>
       file.rows > 0 &&
       file.minTimestamp < span.to &&
       holdsKey(file, key) &&
       !(file.tier === 'history' && file.maxEndTimestamp < oldestOf(span)),
   );
-  const found = new Array<Sst | undefined>(holding.length);
-  await overlapping(holding.length, OPENINGS_AHEAD_MAX, async (at) => {
-    // Not all at once: a file in memory is opened by decoding its index.
-    for (let others = at < AT_ONCE_MAX ? undefined : turn?.(); others !== undefined; others = turn?.())
-      await abortable(others, signal);
-    throwIfAborted(signal);
-    const sst = await tables.open(holding[at] as FileEntry, signal);
-    if (sst.mayContain(hash.low, hash.high)) found[at] = sst;
-  });
-  const cursors = found.flatMap((sst) => sst?.cursor() ?? []);
-  for (const cursor of cursors) cursor.limitReadAhead(tables.readAhead.shareAlone(cursors.length));
-  return cursors;
 }
 
 /** Yields what is to be listed; the values of a page can be asked for until the next one is. */
 async function* pagesOf(
-  cursor: MergingCursor<SstCursor>,
-  key: Uint8Array,
+  stored: KeyVersions,
   rules: VersionRules,
   span: HistorySpan,
   signal: AbortSignal | undefined,
@@ -124,19 +104,14 @@ async function* pagesOf(
   let { to, versions } = span;
   let bytes = 0;
   let pageVersions = PAGE_GROWTH;
-  for (let step = cursor.seek(key, to - 1); ; step = cursor.next()) {
-    while (step === BLOCKED) step = await cursor.load(signal);
+  for (let step: Step = BLOCKED; ; step = stored.next()) {
+    while (step === BLOCKED) step = await stored.load(signal);
     if (step !== ROW) break;
-    if (
-      group.begun
-        ? !group.holds(cursor)
-        : !equalBytes(cursor.keyBytes.subarray(cursor.keyStart, cursor.keyEnd), key)
-    )
-      break;
-    if (!group.begun) group.begin(cursor);
-    group.push(cursor);
-    bytes += cursor.valueEnd - cursor.valueStart;
-    const { timestamp, kind } = cursor;
+    const { row } = stored;
+    if (!group.begun) group.begin(row);
+    group.push(row);
+    bytes += row.valueEnd - row.valueStart;
+    const { timestamp, kind } = row;
     if (kind === MERGE) continue;
     if (timestamp < oldestOf(span)) break;
     if (timestamp < from || (bytes < PAGE_BYTES && group.length < pageVersions)) continue;
@@ -148,8 +123,8 @@ async function* pagesOf(
     to = timestamp + 1;
     bytes = 0;
     pageVersions = Math.min(PAGE_GROWTH * pageVersions, PAGE_VERSIONS);
-    group.begin(cursor);
-    group.push(cursor);
+    group.begin(row);
+    group.push(row);
   }
   if (!group.begun) return;
   yield span.versions === 0

@@ -52,7 +52,7 @@ import { RangeScan, type ScanSource, type ScanStart } from './range-scan.ts';
 import { checkStillKept, readHistory } from './read-history.ts';
 import { NOT_RESIDENT } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
-import { checkedAsOf, nowOf, truncated } from './time-of-read.ts';
+import { checkedAsOf, nowOf, refuseMilliseconds, truncated } from './time-of-read.ts';
 import { BYTES_PER_LOOK, FILES_PER_LOOK, type Turns } from './turns.ts';
 
 /** Where a reader gets its views from. */
@@ -243,6 +243,8 @@ export class Reader {
   async *history(given: Bytes, options: HistoryOptions, check: ReadCheck): AsyncGenerator<HistoryEntry> {
     check(options.signal);
     const key = keyBytes(given);
+    for (const name of ['from', 'to'] as const)
+      refuseMilliseconds(options[name], name, this.#context.time, this.#context.clock);
     const turn = this.#context.turns.wait(1);
     if (turn !== undefined) await abortable(turn, options.signal);
     let view = await this.#viewFor(options);

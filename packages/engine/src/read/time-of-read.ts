@@ -26,12 +26,7 @@ const MILLISECONDS_MAX = 1e13;
  */
 export function checkedAsOf(asOf: Timestamp, view: StoreView, time: TimeMode, clock: Clock): number {
   const timestamp = timestampOf(asOf, 'asOf');
-  const mayBeMilliseconds = timestamp >= MILLISECONDS_MIN && timestamp < MILLISECONDS_MAX;
-  if (mayBeMilliseconds && time === 'clock' && clock.now() > MILLISECONDS_MAX)
-    throw new ClorthoError(
-      'CLORTHO_INVALID',
-      `asOf is in microseconds, was it \`Date.now()\`? pass a Date: asOf=${timestamp}`,
-    );
+  refuseMilliseconds(asOf, 'asOf', time, clock);
   // What is settled anywhere has come: the clock need not be asked.
   for (const { head } of view.shards) if (timestamp <= settledTimestamp(head)) return timestamp;
   const newest = newestReadable(view, time, clock);
@@ -42,6 +37,25 @@ export function checkedAsOf(asOf: Timestamp, view: StoreView, time: TimeMode, cl
   throw new ClorthoError(
     'CLORTHO_INVALID',
     `asOf lies beyond ${limit}: asOf=${timestamp} ${limit}=${newest}`,
+  );
+}
+
+/**
+ * Returns normally unless a moment of a read seems to be what `Date.now()` returns.
+ *
+ * @throws {ClorthoError} `CLORTHO_INVALID`.
+ */
+export function refuseMilliseconds(
+  moment: Timestamp | undefined,
+  what: string,
+  time: TimeMode,
+  clock: Clock,
+): void {
+  const mayBe = typeof moment === 'number' && moment >= MILLISECONDS_MIN && moment < MILLISECONDS_MAX;
+  if (!mayBe || time !== 'clock' || clock.now() <= MILLISECONDS_MAX) return;
+  throw new ClorthoError(
+    'CLORTHO_INVALID',
+    `${what} is in microseconds, was it \`Date.now()\`? pass a Date: ${what}=${moment}`,
   );
 }
 

@@ -107,6 +107,11 @@ export class BlockIndex {
     return ordinal + 1 < this.blocks && this.#compareFirst(ordinal + 1, key) === 0;
   }
 
+  /** Tells whether all keys of a block are above `key`. Throws as {@link partitionOf}. */
+  isAbove(ordinal: number, key: Uint8Array): boolean {
+    return this.#compareFirst(ordinal, key) > 0;
+  }
+
   /** Tells whether a key is the first of the next block and not of this one. Throws as {@link partitionOf}. */
   isFollowedBy(ordinal: number, key: Uint8Array): boolean {
     return this.nextBeginsWith(ordinal, key) && this.#compareFirst(ordinal, key) < 0;

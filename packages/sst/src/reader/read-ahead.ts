@@ -39,6 +39,8 @@ const PASSED_PER_EARLY = 4;
 /** Behind a gap so many are asked for early at most, and so many blocks passed over in search of them, with one load. */
 const SCATTERED_MAX = 16;
 const GAP_BLOCKS_MAX = 1024;
+/** The size of blocks that are to come is judged by so many at most. */
+const NEAR_BLOCKS_MAX = 32;
 
 /** Tells whether a block is worth reading. */
 type IsWanted = (ordinal: number) => boolean;
@@ -148,7 +150,7 @@ export class ReadAhead {
     const goesOn = early !== undefined || (from !== undefined && this.holds(from));
     this.#passedBytes = goesOn
       ? this.#passedBytes + this.#bytesWithin(this.#first, this.#end)
-      : this.#bytesOf(this.firstBlocks);
+      : this.#bytesOf(ordinal, this.firstBlocks);
     const windowBytes = Math.min(goesOn ? 2 * this.#windowBytes : this.#passedBytes, this.#windowBytesMax);
     if (early !== undefined) {
       this.#overlap(early.first, early.end, windowBytes, isPastGap, early.stretch === undefined, signal);
@@ -158,7 +160,7 @@ export class ReadAhead {
     }
     const shared = this.#blocks.held.with(ordinal);
     if (shared !== undefined) return this.#share(shared, shared.bytes.length, ordinal);
-    const bytes = Math.max(windowBytes, this.#windowFor(this.expectedBlocks));
+    const bytes = Math.max(windowBytes, this.#windowFor(ordinal, this.expectedBlocks));
     const [first, end] = this.#stretchFrom(ordinal, direction, bytes, isWanted);
     const loading =
       end === first + 1
@@ -189,7 +191,7 @@ export class ReadAhead {
     if (this.#bytesFixed > 0 || (this.#early?.length ?? 0) > 0) return;
     this.#direction = direction;
     this.#isWanted = isWanted;
-    this.#windowBytes = Math.min(this.#bytesOf(this.firstBlocks), this.#windowBytesMax);
+    this.#windowBytes = Math.min(this.#bytesOf(ordinal + direction, this.firstBlocks), this.#windowBytesMax);
     this.#askEarly(ordinal, ordinal + 1, 1, this.#windowBytes, false, signal);
   }
 
@@ -205,7 +207,7 @@ export class ReadAhead {
     if (hasMore || this.#bytesFixed > 0 || (this.#early?.length ?? 0) > 0) return;
     this.#direction = direction;
     this.#isWanted = isWanted;
-    this.#askEarly(ordinal, ordinal + 1, 1, this.#windowFor(blocks), false, signal);
+    this.#askEarly(ordinal, ordinal + 1, 1, this.#windowFor(ordinal + direction, blocks), false, signal);
   }
 
   /**
@@ -384,15 +386,22 @@ export class ReadAhead {
     this.#bytes = bytes;
   }
 
-  /** Returns what so many blocks of the file take on average: its last one may have a single row. */
-  #bytesOf(blocks: number): number {
+  /**
+   * Returns about what so many blocks take from one on, in the direction of the cursor: by those that come next, for large values elsewhere
+   * must not make a stretch of small ones, and no more than by all of the file.
+   */
+  #bytesOf(ordinal: number, blocks: number): number {
     const all = this.#index.blocks;
-    return blocks === 0 ? 0 : (blocks * this.#index.endAt(all - 1)) / all;
+    const near = Math.min(Math.ceil(blocks), NEAR_BLOCKS_MAX);
+    const first = Math.max(0, Math.min(this.#direction === 1 ? ordinal : ordinal + 1 - near, all - near));
+    const end = Math.min(all, first + near);
+    if (first === end) return 0;
+    return blocks * Math.min(this.#bytesWithin(first, end) / (end - first), this.#index.endAt(all - 1) / all);
   }
 
-  /** Returns a window that so many blocks fit into, though they are not all alike. */
-  #windowFor(blocks: number): number {
-    return blocks === 0 ? 0 : Math.min(this.#bytesOf(blocks + 1 / 2), this.#windowBytesMax);
+  /** Returns a window that so many blocks from one on fit into, though they are not all alike. */
+  #windowFor(ordinal: number, blocks: number): number {
+    return blocks === 0 ? 0 : Math.min(this.#bytesOf(ordinal, blocks + 1 / 2), this.#windowBytesMax);
   }
 
   #bytesWithin(first: number, end: number): number {

@@ -170,6 +170,11 @@ export class SstCursor implements BlockCursor {
     return this.#rowsAheadInBlock() + this.#blocksAhead() * this.#rowsPerBlock;
   }
 
+  /** Tells whether it is blocked on a block whose keys are all above `key`: who wants only the versions of that need not load it. Throws as a move does. */
+  awaitsAbove(key: Uint8Array): boolean {
+    return this.#waiting && !this.#isPassing && this.#index.isAbove(this.#wishOrdinal, key);
+  }
+
   seekFirst(): Step {
     return this.#arrive(this.#firstBlock, FIRST);
   }

@@ -1,0 +1,234 @@
+/** Reads of a few rows take no more requests, bytes or round trips for what else the store has. */
+import { virtualClock } from '@clortho/testkit';
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type FamilyOptions, type OpenOptions, type Operation, open } from '../src/index.ts';
+import { codeOf, rowsOf, text } from './support/answers.ts';
+import { newBackends } from './support/backends.ts';
+import { noise } from './support/noise.ts';
+import { inRounds, sumOf } from './support/rounds.ts';
+
+const MIB = 1024 * 1024;
+const LOG = { kind: 'log', log: { windowMs: 1 } } as const;
+const keyOf = (number: number): string => `k${100_000 + number}`;
+const numbers = (length: number): number[] => Array.from({ length }, (_, at) => at);
+
+/** Returns the writer of batches, a millisecond apart, and a way to handles that read from far away. */
+async function written(family: FamilyOptions, batches: readonly Operation[][], more: OpenOptions = {}) {
+  const backends = newBackends();
+  const options: OpenOptions = {
+    ...backends,
+    time: 'external',
+    compaction: 'manual',
+    families: { default: family },
+    ...more,
+    tuning: { threads: 0, headFileBytes: 0, ...more.tuning },
+  };
+  const writer = await open('memory:', options);
+  onTestFinished(() => writer.close());
+  for (const [at, batch] of batches.entries()) await writer.write(batch, { timestamp: 1000 * (at + 1) });
+  const newReader = async () => {
+    const { objects, rounds } = inRounds(backends.objects);
+    const store = await open('memory:', { ...options, objects });
+    onTestFinished(() => store.close());
+    const before = objects.counters.bytesGot;
+    return { store, rounds, bytes: () => objects.counters.bytesGot - before };
+  };
+  return { writer, newReader };
+}
+
+async function timesOf(
+  entries: AsyncIterable<{ readonly timestamp: number }>,
+  most = 1e9,
+): Promise<number[]> {
+  const times: number[] = [];
+  for await (const { timestamp } of entries) if (times.push(timestamp) === most) break;
+  return times;
+}
+
+describe('beside large values', () => {
+  const neighbours = () =>
+    written(
+      { merge: 'append' },
+      numbers(5).map((commit) => [
+        { type: 'put', key: 'a', value: 'v' },
+        { type: 'merge', key: 'count', value: `${commit}` },
+        { type: 'put', key: 'data', value: noise(commit, MIB) },
+      ]),
+    );
+
+  it('a get of operands takes none of them', async () => {
+    const { newReader } = await neighbours();
+    const { store, bytes } = await newReader();
+    expect(text(await store.get('count'))).toBe('01234');
+    expect(bytes()).toBeLessThan(MIB);
+  });
+
+  it('a get of a time before a key was written takes none', async () => {
+    const { newReader, writer } = await written({}, [
+      [{ type: 'put', key: 'data', value: noise(0, MIB) }],
+      [{ type: 'put', key: 'count', value: 'v' }],
+    ]);
+    await writer.compact();
+    const { store, bytes } = await newReader();
+    expect(await store.get('count', { asOf: 1500 })).toBeUndefined();
+    expect(bytes()).toBeLessThan(MIB);
+  });
+
+  it.each([false, true])('a history takes none: merged=%s', async (isMerged) => {
+    const { newReader, writer } = await neighbours();
+    if (isMerged) await writer.compact();
+    const { store, bytes } = await newReader();
+    expect(await timesOf(store.history('count'))).toEqual([5000, 4000, 3000, 2000, 1000]);
+    expect(bytes()).toBeLessThan(MIB);
+  });
+
+  it.each([false, true])('a page of small rows is as large as they are: reverse=%s', async (reverse) => {
+    const put = (key: string, seed: number, bytes: number): Operation => ({
+      type: 'put',
+      key,
+      value: noise(seed, bytes),
+    });
+    const { newReader } = await written({}, [
+      [
+        ...numbers(20_000).map((row) => put(keyOf(row), row, 100)),
+        ...numbers(16).map((row) => put(`z${row}`, row, MIB)),
+      ],
+    ]);
+    const { store, bytes, rounds } = await newReader();
+    const bound = reverse ? { lt: keyOf(10_000) } : { gte: keyOf(10_000) };
+    expect(await rowsOf(store.scan({ ...bound, reverse, limit: 600 }))).toHaveLength(600);
+    expect(rounds).toEqual([1, 1]);
+    expect(bytes()).toBeLessThan(3 * 600 * 120);
+  });
+});
+
+describe('a history in many files', () => {
+  const COMMITS = 200;
+  const versions = (commits: number, bytes: number): Operation[][] =>
+    numbers(commits).map((commit) => [{ type: 'put', key: 'k', value: noise(commit, bytes) }]);
+
+  it.each([
+    ['its first entry', {}, 1, [200_000]],
+    ['a recent span', { from: 198_500 }, 1e9, [200_000, 199_000, 198_000]],
+  ])('reads few of them for %s', async (_, span, most, times) => {
+    const { store, rounds } = await (await written(LOG, versions(COMMITS, 10))).newReader();
+    expect(await timesOf(store.history('k', span), most)).toEqual(times);
+    expect(sumOf(rounds)).toBeLessThanOrEqual(2 * 16);
+  });
+
+  it('reads each once for all entries, in a few rounds', async () => {
+    const { store, rounds } = await (await written(LOG, versions(COMMITS, 10))).newReader();
+    expect(await timesOf(store.history('k'))).toEqual(numbers(COMMITS).map((at) => 1000 * (COMMITS - at)));
+    expect(sumOf(rounds)).toBe(2 * COMMITS);
+    expect(rounds.length).toBeLessThan(COMMITS / 4);
+  });
+
+  it('reads few large versions for its first entry', async () => {
+    const { store, bytes } = await (await written({}, versions(16, MIB))).newReader();
+    await timesOf(store.history('k'), 1);
+    expect(bytes()).toBeLessThan(6 * MIB);
+  });
+
+  it('lists every version once, however the times of its files overlap', async () => {
+    const commit = fc.record({ has: fc.boolean(), merges: fc.nat(3).map((draw) => draw === 0) });
+    const property = fc.asyncProperty(
+      fc.array(commit, { minLength: 20, maxLength: 60 }),
+      fc.nat(60),
+      async (commits, from) => {
+        const { writer } = await written({}, [], { tuning: { blockBytes: 100, fileBytes: 1024 } });
+        const times: number[] = [];
+        for (const [at, { has, merges }] of commits.entries()) {
+          const keys = ['a', 'z', ...(has ? ['k'] : [])].filter(
+            (key) => key === 'k' || (at + key.charCodeAt(0)) % 5 < 3,
+          );
+          const batch = ['j', ...keys].map((key): Operation => ({ type: 'put', key, value: noise(at, 200) }));
+          await writer.write(batch, { timestamp: at + 1 });
+          if (has) times.unshift(at + 1);
+          if (merges) await writer.compact();
+        }
+        expect(await timesOf(writer.history('k'))).toEqual(times);
+        const alive = times.findIndex((time) => time <= from);
+        expect(await timesOf(writer.history('k', { from }))).toEqual(
+          alive < 0 ? times : times.slice(0, alive + 1),
+        );
+      },
+    );
+    await fc.assert(property, { numRuns: 30 });
+  });
+});
+
+describe('in many small shards', () => {
+  const [SHARDS, ROWS] = [64, 10];
+  const sharded = () =>
+    written(
+      {},
+      [numbers(SHARDS * ROWS).map((row) => ({ type: 'put', key: keyOf(row), value: noise(row, 100) }))],
+      { shards: numbers(SHARDS - 1).map((at) => keyOf((at + 1) * ROWS)) },
+    );
+
+  it.each([false, true])('a scan waits for ever more of them together: reverse=%s', async (reverse) => {
+    const { store, rounds } = await (await sharded()).newReader();
+    expect(await rowsOf(store.scan({ reverse }))).toHaveLength(SHARDS * ROWS);
+    expect(sumOf(rounds)).toBe(SHARDS);
+    expect(rounds.length).toBeLessThan(SHARDS / 2);
+  });
+
+  it('a scan asks none beyond its range, and no more than twice those of its limit', async () => {
+    const { newReader } = await sharded();
+    const [bounded, limited] = [await newReader(), await newReader()];
+    await rowsOf(bounded.store.scan({ gte: keyOf(20 * ROWS), lt: keyOf(31 * ROWS) }));
+    expect(sumOf(bounded.rounds)).toBe(11);
+    await rowsOf(limited.store.scan({ limit: 5 * ROWS }));
+    expect(sumOf(limited.rounds)).toBeLessThanOrEqual(2 * 5);
+  });
+});
+
+describe('reads of the past, above the last commit', () => {
+  const SECOND = 1_000_000;
+  async function idleFor(ms: number) {
+    const [clock, backends] = [virtualClock(), newBackends()];
+    const store = await open('memory:', { ...backends, clock, compaction: 'manual', refreshMs: 1e9 });
+    onTestFinished(() => store.close());
+    const { timestamp } = await store.put('k', 'v');
+    await clock.advance(ms);
+    const floor = async (): Promise<number> => (await store.stats()).shards[0]?.floor as number;
+    return { store, clock, timestamp, floor, counters: backends.registers.counters };
+  }
+
+  it('share few swaps though they come in the order of their times', async () => {
+    const { store, timestamp, counters } = await idleFor(11_000);
+    const before = counters.swaps;
+    for (let event = 1; event <= 1000; event += 1)
+      expect(text(await store.get('k', { asOf: timestamp + event * 10_000 }))).toBe('v');
+    expect(counters.swaps - before).toBeLessThanOrEqual(5);
+  });
+
+  it('close half of the way to now, a minute more than was asked for at most, and no more in the last second', async () => {
+    const { store, clock, timestamp, floor } = await idleFor(3_600_000);
+    await store.get('k', { asOf: timestamp + 1 });
+    expect(await floor()).toBe(timestamp + 1 + 60 * SECOND);
+    await store.get('k', { asOf: clock.now() - 2 * SECOND });
+    expect(await floor()).toBe(clock.now() - SECOND);
+    await store.get('k', { asOf: clock.now() - SECOND / 2 });
+    expect(await floor()).toBe(clock.now() - SECOND / 2);
+  });
+
+  it('close no more than was asked for with external time', async () => {
+    const batches = ['a', 'z', 'z'].map((key): Operation[] => [{ type: 'put', key, value: 'v' }]);
+    const { writer } = await written({}, batches, { shards: ['m'] });
+    await writer.get('a', { asOf: 1500 });
+    expect(await codeOf(() => writer.put('a', 'w', { timestamp: 1501 }))).toBe('none');
+  });
+});
+
+it.each(['from', 'to'])(
+  'a history refuses milliseconds as `%s`, and does not list nothing or all',
+  async (name) => {
+    await using store = await open('memory:');
+    await store.put('k', 'v');
+    await expect(timesOf(store.history('k', { [name]: Date.now() }))).rejects.toThrow(
+      `${name} is in microseconds`,
+    );
+  },
+);
