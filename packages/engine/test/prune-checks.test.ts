@@ -166,13 +166,18 @@ it('resolves no more folded rows ahead of its consumer than a chunk has', async 
 it('resolves few folded rows ahead of its consumer where they are large', async () => {
   await using store = await open('memory:', { ...common, tuning: { threads: 0 } });
   const keys = Array.from({ length: 100 }, (_, row) => keyOf(row));
-  for (const [at, value] of ['y'.repeat(512 * 1024), '+'].entries())
-    await store.write(
-      keys.map((key) => ({ type: 'merge', key, value })),
-      { timestamp: at + 1 },
-    );
+  const value = 'y'.repeat(512 * 1024);
+  await store.write(
+    keys.map((key) => ({ type: 'put', key, value })),
+    { timestamp: 1 },
+  );
+  await store.compact();
+  await store.write(
+    keys.map((key) => ({ type: 'merge', key, value: '+' })),
+    { timestamp: 2 },
+  );
   let [ahead, most, rows] = [0, 0, 0];
-  for await (const _ of store.scan({ prune: { mayMatch: () => true, where: () => ++ahead > 0 } })) {
+  for await (const _ of store.scan({ prune: { mayMatch: () => false, where: () => ++ahead > 0 } })) {
     most = Math.max(most, ahead--);
     rows += 1;
   }

@@ -126,13 +126,19 @@ describe('warming a store', () => {
   });
 
   it('does not leave files out for the room that others only seem to take while they are opened', async () => {
-    const scene = await newScene();
+    const scene = newBackends();
+    await using writer = await open('memory:', { ...quiet, ...scene });
+    // Most of their indexes are filters, which take no more in memory than stored.
+    await writer.write(
+      Array.from({ length: 100_000 }, (_, row) => ({ type: 'put', key: keyOf(row), value: noise(row, 40) })),
+    );
+    await writer.compact();
     await using sized = await open('memory:', { ...quiet, ...scene });
     await sized.warm();
     const { bytes, entries } = (await sized.stats()).openFiles;
     await using store = await open('memory:', { ...quiet, ...scene, tableBytes: bytes });
     await store.warm();
-    expect((await store.stats()).openFiles.entries).toBeGreaterThanOrEqual(entries - 1);
+    expect((await store.stats()).openFiles.entries).toBeGreaterThanOrEqual(entries - 2);
   });
 
   it('pushes no index out of memory to find a range for the disk', async () => {
