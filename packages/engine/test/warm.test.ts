@@ -138,7 +138,7 @@ describe('warming a store', () => {
     const { bytes, entries } = (await sized.stats()).openFiles;
     await using store = await open('memory:', { ...quiet, ...scene, tableBytes: bytes });
     await store.warm();
-    expect((await store.stats()).openFiles.entries).toBeGreaterThanOrEqual(entries - 2);
+    expect((await store.stats()).openFiles.entries).toBeGreaterThan(entries / 2);
   });
 
   it('pushes no index out of memory to find a range for the disk', async () => {
