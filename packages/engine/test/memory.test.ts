@@ -51,7 +51,7 @@ describe('a whole file that is forgotten', () => {
     const { bytes, summary } = encodeBatch([
       { key: encodeUtf8('a'), timestamp: 1, kind: PUT, value: noise(1, 50_000) },
     ]);
-    const file = OpenFile.ofWhole(bytes, summary.tailBytes, isOwn, () => Sst.openBytes(bytes));
+    const file = OpenFile.ofWhole(bytes, summary, isOwn, () => Sst.openBytes(bytes));
     const used = use(file);
     file.forget();
     await used;

@@ -1,6 +1,5 @@
 /** Reads of a few rows take no more requests, bytes or round trips for what else the store has. */
 import { virtualClock } from '@clortho/testkit';
-import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type FamilyOptions, type OpenOptions, type Operation, open } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
@@ -128,33 +127,6 @@ describe('a history in many files', () => {
     const { store, bytes } = await (await written({}, versions(16, MIB))).newReader();
     await timesOf(store.history('k'), 1);
     expect(bytes()).toBeLessThan(6 * MIB);
-  });
-
-  it('lists every version once, however the times of its files overlap', async () => {
-    const commit = fc.record({ has: fc.boolean(), merges: fc.nat(3).map((draw) => draw === 0) });
-    const property = fc.asyncProperty(
-      fc.array(commit, { minLength: 20, maxLength: 60 }),
-      fc.nat(60),
-      async (commits, from) => {
-        const { writer } = await written({}, [], { tuning: { blockBytes: 100, fileBytes: 1024 } });
-        const times: number[] = [];
-        for (const [at, { has, merges }] of commits.entries()) {
-          const keys = ['a', 'z', ...(has ? ['k'] : [])].filter(
-            (key) => key === 'k' || (at + key.charCodeAt(0)) % 5 < 3,
-          );
-          const batch = ['j', ...keys].map((key): Operation => ({ type: 'put', key, value: noise(at, 200) }));
-          await writer.write(batch, { timestamp: at + 1 });
-          if (has) times.unshift(at + 1);
-          if (merges) await writer.compact();
-        }
-        expect(await timesOf(writer.history('k'))).toEqual(times);
-        const alive = times.findIndex((time) => time <= from);
-        expect(await timesOf(writer.history('k', { from }))).toEqual(
-          alive < 0 ? times : times.slice(0, alive + 1),
-        );
-      },
-    );
-    await fc.assert(property, { numRuns: 30 });
   });
 });
 

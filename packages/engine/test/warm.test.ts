@@ -141,6 +141,22 @@ describe('warming a store', () => {
     expect((await store.stats()).openFiles.entries).toBeGreaterThan(entries / 2);
   });
 
+  it('pushes no index out of memory where blocks have few rows, and says what is missing', async () => {
+    const scene = { ...quiet, ...newBackends() };
+    await using writer = await open('memory:', {
+      ...scene,
+      tuning: { threads: 0, blockBytes: 1200, fileBytes: MIB },
+    });
+    await writer.write(Array.from({ length: ROWS }, (_, row) => put(row)));
+    await writer.compact();
+    await using sized = await open('memory:', scene);
+    await sized.warm();
+    const tableBytes = Math.floor(0.8 * (await sized.stats()).openFiles.bytes);
+    await using store = await open('memory:', { ...scene, tableBytes });
+    expect((await store.warm()).missingBytes).toBeGreaterThan(0);
+    expect((await store.stats()).openFiles.evictions).toBe(0);
+  });
+
   it('pushes no index out of memory to find a range for the disk', async () => {
     const backends = newBackends();
     await using writer = await open('memory:', { ...quiet, ...backends });

@@ -5,17 +5,21 @@
  * - The memory of a whole file is freed only if nobody can have a view of it: it is the file's alone, was never read, and is not being copied.
  */
 import { type Clock, freeMemory } from '@clortho/base';
-import { OPEN_FILE_BYTES, type Sst } from '@clortho/sst';
+import { OPEN_FILE_BYTES, type Sst, type SstSummary } from '@clortho/sst';
 import { copyInTurns } from '../pace.ts';
 
-/** What a byte of a tail takes once it is decoded, roughly. */
+/** What a byte of a tail takes once it is decoded, roughly, … */
 const TAIL_WEIGHT = 4;
+/** … and what the index does for a block beside that: most of it, where blocks have few rows. */
+const BLOCK_ENTRY_BYTES = 100;
 /** Less is not worth freeing. */
 const FREED_BYTES_MIN = 32 * 1024;
 
+type TailSize = Pick<SstSummary, 'tailBytes' | 'blocks'>;
+
 /** Returns about how much memory a file will take once it is open, besides its blocks. */
-export function tailWeightOf(tailBytes: number): number {
-  return OPEN_FILE_BYTES + TAIL_WEIGHT * tailBytes;
+export function tailWeightOf({ tailBytes, blocks }: TailSize): number {
+  return OPEN_FILE_BYTES + TAIL_WEIGHT * tailBytes + BLOCK_ENTRY_BYTES * blocks;
 }
 
 /** See the module. */
@@ -44,10 +48,10 @@ export class OpenFile {
    * Returns a file that is decoded when it is first read: most are merged before anybody has looked into them. `isOwn` tells that
    * nobody else looks at the memory behind `whole` any more.
    */
-  static ofWhole(whole: Uint8Array, tailBytes: number, isOwn: boolean, open: () => Sst): OpenFile {
+  static ofWhole(whole: Uint8Array, size: TailSize, isOwn: boolean, open: () => Sst): OpenFile {
     // A merge hands over memory of which up to a half is not used. What is smaller shares its memory with others.
     const held = Math.min(whole.buffer.byteLength, 2 * whole.length);
-    const file = new OpenFile(open, whole, held + tailWeightOf(tailBytes));
+    const file = new OpenFile(open, whole, held + tailWeightOf(size));
     file.#isOwn = isOwn && whole.length >= FREED_BYTES_MIN;
     return file;
   }

@@ -180,7 +180,7 @@ export class Tables implements Shareholder {
   hasRoomFor(file: FileEntry): boolean {
     if (this.get(file) !== undefined) return true;
     const { bytesMax, bytes } = this.#open.stats();
-    return bytes + this.#openingBytes + tailWeightOf(file.tailBytes) <= bytesMax;
+    return bytes + this.#openingBytes + tailWeightOf(file) <= bytesMax;
   }
 
   /** Reads past the block cache, for a merge, which owns the bytes: from memory where the file is kept whole, being small and written here lately. */
@@ -253,7 +253,7 @@ export class Tables implements Shareholder {
     const load = (wanted: AbortSignal | undefined): Promise<OpenFile> =>
       closing === undefined ? read(wanted) : withEither(closing, wanted, read);
     this.#opening.add(file.id);
-    this.#openingBytes += tailWeightOf(file.tailBytes);
+    this.#openingBytes += tailWeightOf(file);
     try {
       if (this.#givenUp.has(file.id)) this.#insist(number, load);
       const opened = await this.#open.load(number, load, signal);
@@ -271,7 +271,7 @@ export class Tables implements Shareholder {
         : error;
     } finally {
       this.#opening.delete(file.id);
-      this.#openingBytes -= tailWeightOf(file.tailBytes);
+      this.#openingBytes -= tailWeightOf(file);
     }
   }
 
@@ -443,7 +443,7 @@ export class Tables implements Shareholder {
     const isOwn = !isOnDisk && file.content === undefined && this.#context.files.releasesBytes;
     this.#open.set(
       number,
-      OpenFile.ofWhole(bytes, file.tailBytes, isOwn, () => Sst.openBytes(bytes, options)),
+      OpenFile.ofWhole(bytes, file, isOwn, () => Sst.openBytes(bytes, options)),
     );
     return true;
   }
