@@ -159,10 +159,7 @@ export class Parts {
           atLeast === undefined || catalog.has(family)
             ? keeper.atLeast(atLeast, signal)
             : this.#refreshFamilies(signal).then(() => keeper.atLeast(atLeast, signal)),
-        close: (timestamp, read, signal) =>
-          record.time === 'clock'
-            ? this.times.closeBeyond(timestamp, read, signal)
-            : this.times.close(timestamp, read, signal),
+        close: (timestamp, read, signal) => this.times.close(timestamp, read, signal),
         scanned: new ScannedViews(this.tables, () => keeper.view),
         replace: async (lost) => {
           const view = await keeper.refresh();

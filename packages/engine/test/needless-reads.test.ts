@@ -1,9 +1,9 @@
 /** Reads of a few rows take no more requests, bytes or round trips for what else the store has. */
-import { virtualClock } from '@clortho/testkit';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { abortable } from '@clortho/base';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type FamilyOptions, type OpenOptions, type Operation, open } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
-import { newBackends } from './support/backends.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 import { inRounds, sumOf } from './support/rounds.ts';
 
@@ -33,7 +33,7 @@ async function written(family: FamilyOptions, batches: readonly Operation[][], m
     const before = objects.counters.bytesGot;
     return { store, rounds, bytes: () => objects.counters.bytesGot - before };
   };
-  return { writer, newReader };
+  return { options, backends, writer, newReader };
 }
 
 async function timesOf(
@@ -123,6 +123,26 @@ describe('a history in many files', () => {
     expect(rounds.length).toBeLessThan(COMMITS / 4);
   });
 
+  it('opens no file for its range deletes where the key has no version', async () => {
+    const batches = numbers(10).map((at): Operation[] => [
+      { type: 'deleteRange', start: `x${at}`, end: `x${at}z` },
+    ]);
+    const neighbours = ['a', 'l'].map((key): Operation => ({ type: 'put', key, value: 'v' }));
+    const { store, rounds } = await (await written({}, [...batches, neighbours])).newReader();
+    expect(await timesOf(store.history('k'))).toEqual([]);
+    expect(rounds).toEqual([1]);
+  });
+
+  it('of the newest versions, which any commit may outnumber, needs no file once it has begun', async () => {
+    const { newReader } = await written({ retention: { versions: 100 } }, versions(40, 10));
+    const { store, rounds } = await newReader();
+    const entries = store.history('k')[Symbol.asyncIterator]();
+    await entries.next();
+    const before = sumOf(rounds);
+    expect(await timesOf({ [Symbol.asyncIterator]: () => entries })).toHaveLength(39);
+    expect(sumOf(rounds)).toBe(before);
+  });
+
   it('reads few large versions for its first entry', async () => {
     const { store, bytes } = await (await written({}, versions(16, MIB))).newReader();
     await timesOf(store.history('k'), 1);
@@ -144,6 +164,30 @@ describe('in many small shards', () => {
     expect(await rowsOf(store.scan({ reverse }))).toHaveLength(SHARDS * ROWS);
     expect(sumOf(rounds)).toBe(SHARDS);
     expect(rounds.length).toBeLessThan(SHARDS / 2);
+    expect(Math.max(...rounds)).toBeLessThanOrEqual(16);
+  });
+
+  it('a scan that is given up leaves the first request for a file that it has not come to one that can be given up', async () => {
+    const { options, backends } = await sharded();
+    let answered = 8;
+    const hanging: (AbortSignal | undefined)[] = [];
+    const objects = hookedObjects(backends.objects, (_, key, signal) => {
+      if (!key.startsWith('sst/') || answered-- > 0) return undefined;
+      hanging.push(signal);
+      return abortable(new Promise<void>(() => undefined), signal);
+    });
+    await using store = await open('memory:', { ...options, objects });
+    const giveUp = async (read: (signal: AbortSignal) => Promise<unknown>): Promise<void> => {
+      const [stop, before] = [new AbortController(), hanging.length];
+      const reading = codeOf(() => read(stop.signal));
+      await vi.waitUntil(() => hanging.length > before);
+      stop.abort();
+      expect(await reading).toBe('CLORTHO_ABORTED');
+    };
+    await giveUp((signal) => rowsOf(store.scan({ signal })));
+    expect(hanging.length).toBeGreaterThan(3);
+    await giveUp((signal) => store.get(keyOf(11 * ROWS), { signal }));
+    expect(hanging.filter((signal) => signal?.aborted !== true)).toEqual([]);
   });
 
   it('a scan asks none beyond its range, and no more than twice those of its limit', async () => {
@@ -153,44 +197,6 @@ describe('in many small shards', () => {
     expect(sumOf(bounded.rounds)).toBe(11);
     await rowsOf(limited.store.scan({ limit: 5 * ROWS }));
     expect(sumOf(limited.rounds)).toBeLessThanOrEqual(2 * 5);
-  });
-});
-
-describe('reads of the past, above the last commit', () => {
-  const SECOND = 1_000_000;
-  async function idleFor(ms: number) {
-    const [clock, backends] = [virtualClock(), newBackends()];
-    const store = await open('memory:', { ...backends, clock, compaction: 'manual', refreshMs: 1e9 });
-    onTestFinished(() => store.close());
-    const { timestamp } = await store.put('k', 'v');
-    await clock.advance(ms);
-    const floor = async (): Promise<number> => (await store.stats()).shards[0]?.floor as number;
-    return { store, clock, timestamp, floor, counters: backends.registers.counters };
-  }
-
-  it('share few swaps though they come in the order of their times', async () => {
-    const { store, timestamp, counters } = await idleFor(11_000);
-    const before = counters.swaps;
-    for (let event = 1; event <= 1000; event += 1)
-      expect(text(await store.get('k', { asOf: timestamp + event * 10_000 }))).toBe('v');
-    expect(counters.swaps - before).toBeLessThanOrEqual(5);
-  });
-
-  it('close half of the way to now, a minute more than was asked for at most, and no more in the last second', async () => {
-    const { store, clock, timestamp, floor } = await idleFor(3_600_000);
-    await store.get('k', { asOf: timestamp + 1 });
-    expect(await floor()).toBe(timestamp + 1 + 60 * SECOND);
-    await store.get('k', { asOf: clock.now() - 2 * SECOND });
-    expect(await floor()).toBe(clock.now() - SECOND);
-    await store.get('k', { asOf: clock.now() - SECOND / 2 });
-    expect(await floor()).toBe(clock.now() - SECOND / 2);
-  });
-
-  it('close no more than was asked for with external time', async () => {
-    const batches = ['a', 'z', 'z'].map((key): Operation[] => [{ type: 'put', key, value: 'v' }]);
-    const { writer } = await written({}, batches, { shards: ['m'] });
-    await writer.get('a', { asOf: 1500 });
-    expect(await codeOf(() => writer.put('a', 'w', { timestamp: 1501 }))).toBe('none');
   });
 });
 

@@ -400,8 +400,8 @@ describe.each([false, true])('a scan of many small files, backwards=%s', (revers
     // A tail and one stretch of each, but for the first ones.
     expect((await cost(store, FILES * EACH)).gets).toBeLessThanOrEqual(2 * FILES + 5);
     // The next file of a shard is opened ahead, and those of several shards.
-    if (areShards) expect(atOnce()).toBeGreaterThan(2);
-    else expect(atOnce()).toBe(2);
+    expect(atOnce()).toBeGreaterThanOrEqual(areShards ? 3 : 2);
+    expect(atOnce()).toBeLessThanOrEqual(areShards ? FILES / 2 : 2);
   });
 
   it('fetches little of a shard in which its limit ends', async () => {

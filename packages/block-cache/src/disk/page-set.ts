@@ -13,7 +13,7 @@
  *
  * Warming takes free ways, and then those whose pages this process has not written or asked for in ten minutes, the longest idle first.
  *
- * Every search for a way, and the hand, begins where the tag of the new page says. Processes take no locks: from way 0 on, they would choose the same ones in step.
+ * The tag of a new page chooses among ways that are as good, and where the hand begins. Processes take no locks: from way 0 on, they would choose the same ones in step.
  *
  * A way that the disk failed to write keeps uses without a tag. So it is passed over until the hand took them away, as from
  * the others: a bad spot, or a hole that a full disk has no room for, is tried again after a few rounds.
@@ -27,6 +27,8 @@ import { type Clock, systemClock } from '@clortho/base';
 import type { Missed, PageRange } from './page-key.ts';
 
 const USES_MAX = 3;
+/** A page takes one of so many open ways, the lowest: more lose fewer pages to other processes, fewer leave more of the file a hole. */
+const CHOICES_MAX = 16;
 const WANTED_SECONDS = 600;
 const NO_RANGE: PageRange = [0, 0];
 
@@ -124,14 +126,12 @@ export function takeBackWay(set: PageSet, way: number, tag: number): boolean {
 export function openWay(set: PageSet, tag: number, mayGrow: boolean): number {
   const { tags, taken, uses, changedAt } = set;
   if (!mayGrow && tags.some((held) => held !== 0)) return -1;
-  let found = -1;
-  for (let step = 0; step < tags.length; step += 1) {
-    const way = (tag + step) % tags.length;
-    if (tags[way] !== 0 || taken[way] !== 0 || uses[way] !== 0) continue;
-    if (changedAt[way] !== 0) return way;
-    if (found < 0) found = way;
-  }
-  return found;
+  const open: number[] = [];
+  for (let way = 0; way < tags.length && open.length < CHOICES_MAX; way += 1)
+    if (tags[way] === 0 && taken[way] === 0 && uses[way] === 0) open.push(way);
+  const written = open.filter((way) => changedAt[way] !== 0);
+  const choices = written.length > 0 ? written : open;
+  return choices[tag % choices.length] ?? -1;
 }
 
 /** Tells whether warming can bring a page in. One that is there cannot be, and is wanted. */

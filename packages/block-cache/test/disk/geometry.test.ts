@@ -62,14 +62,14 @@ describe('the example of FORMAT.md', () => {
     await cache.put(objectOf('sst/01.sst', 20_000), 0, new Uint8Array(20_000).fill(0x61));
     const { content } = files;
     expect(hex(content.subarray(0, 24))).toBe('434c6463461ea58102000000004000000400000001000000');
-    expect(hex(content.subarray(4096, 4096 + 16))).toBe('00000000cd52217752b9cca500000000');
+    expect(hex(content.subarray(4096, 4096 + 16))).toBe('52b9cca5cd5221770000000000000000');
     const digest = 'f95d9bf6c572e765bf09cfa80574edb2b9e5fff4';
-    expect([28_672, 45_056, 49_152].map((at) => hex(content.subarray(at, at + 36)))).toEqual([
+    expect([28_672, 45_056, 8192].map((at) => hex(content.subarray(at, at + 36)))).toEqual([
       `27b4b926${digest}000000000000000061616161`,
       `a3807bd4${digest}000000000400000061616161`,
       `be79f796${digest}010000000000000061616161`,
     ]);
-    expect(content.length).toBe(53_248);
+    expect(content.length).toBe(49_152);
   });
 });
 

@@ -122,6 +122,11 @@ it('pages that come and go take no more ways than are there at a time: the rest 
   expect(used.size).toBe(11);
 });
 
+it('a process that knows nothing of the file keeps to its lowest free ways', () => {
+  const ways = Array.from({ length: 1000 }, (_, tag) => takeWay(pageSet(WAYS), tag + 1)?.way as number);
+  expect(Math.max(...ways)).toBe(15);
+});
+
 it.each([
   ['a free way', 0, undefined],
   ['an idle page', 1, 'nothing'],
@@ -135,7 +140,9 @@ it.each([
       refreshTags(set, new Uint32Array(WAYS).fill(held), 0);
       return takeWay(set, random.uint32(), missed)?.way;
     };
-    expect(Array.from({ length: 200 }, () => choice() === choice()).filter(Boolean).length).toBeLessThan(10);
+    expect(Array.from({ length: 200 }, () => choice() === choice()).filter(Boolean).length).toBeLessThan(
+      held === 0 ? 25 : 10,
+    );
   },
 );
 

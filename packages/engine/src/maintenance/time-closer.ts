@@ -7,7 +7,7 @@
  * - However many reads there are, a commit waits for a few of their swaps at most.
  * - Swaps that follow each other closely leave gaps, on all shards at once: a commit of another process needs all of its shards to stand
  *   still for a round trip. A swap waits for one gap at most.
- * - No time is closed on a shard unless a read of that shard has asked for one that was open there.
+ * - No time is closed on a shard unless a read of that shard has asked for it.
  */
 import { ClorthoError, EMPTY_BYTES, isClorthoError } from '@clortho/base';
 import { type ManifestContext, type ShardState, settledTimestamp } from '@clortho/manifest';
@@ -22,18 +22,11 @@ export const EVERYTHING: KeysRead = { start: EMPTY_BYTES, end: undefined };
 /** A time, and the keys for which it is to be closed. */
 interface Closing {
   readonly timestamp: number;
-  /** Where it has to be closed, the floor is raised to this. */
-  readonly floor: number;
   readonly read: KeysRead;
 }
 
 /** So many sets of several shards are swapped together at a time. Reads of further ones take their shards one by one, side by side. */
 const SETS_MAX = 2;
-
-/** No more is closed beyond what was asked for: it is as far as a wrong clock can carry a shard by a read of the past. */
-const BEYOND_MICROS_MAX = 60_000_000;
-/** Nothing is beyond a time that lies back less than this: clocks that are right differ, too. */
-const RECENT_MICROS = 1_000_000;
 
 /** A gap is so many times as long as the swap before it, and no longer than this. */
 const GAP_TIMES = 3;
@@ -67,22 +60,9 @@ export class TimeCloser {
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if it is read-only and cannot; `CLORTHO_UNAVAILABLE`, `CLORTHO_CONFLICT`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
    */
-  close(timestamp: number, read: KeysRead, signal?: AbortSignal): Promise<StoreView> {
-    return this.#close({ timestamp, floor: timestamp, read }, signal);
-  }
-
-  /**
-   * As {@link close}, with clock time, for a reader that may ask for later times next, as a join does: closes half of the way to now. So it
-   * takes a clock that is further ahead than the read lies back to close what has not come.
-   */
-  closeBeyond(timestamp: number, read: KeysRead, signal?: AbortSignal): Promise<StoreView> {
-    const back = this.#manifest.clock.now() - timestamp;
-    const floor = timestamp + (back < RECENT_MICROS ? 0 : Math.min(Math.floor(back / 2), BEYOND_MICROS_MAX));
-    return this.#close({ timestamp, floor, read }, signal);
-  }
-
-  async #close(closing: Closing, signal: AbortSignal | undefined): Promise<StoreView> {
+  async close(timestamp: number, read: KeysRead, signal?: AbortSignal): Promise<StoreView> {
     const keeper = this.#keeper;
+    const closing = { timestamp, read };
     const open = openShards(keeper.view, closing);
     if (open.length === 0) return keeper.view;
     if (!this.#isReadOnly) {
@@ -107,7 +87,7 @@ export class TimeCloser {
     const { view } = this.#keeper;
     const closeAlone = (shard: number): Promise<StoreView> => {
       const read = shardInterval(view, view.map.shards.indexOf(shard));
-      return this.#roundsOf(shard).ask({ ...closing, read }, signal);
+      return this.#roundsOf(shard).ask({ timestamp: closing.timestamp, read }, signal);
     };
     await Promise.all(shards.map(closeAlone));
     return this.#keeper.view;
@@ -194,7 +174,7 @@ function floorsOf(view: StoreView, closings: readonly Closing[]): Map<number, nu
   const floors = new Map<number, number>();
   for (const closing of closings) {
     for (const shard of openShards(view, closing))
-      floors.set(shard, Math.max(floors.get(shard) ?? 0, closing.floor));
+      floors.set(shard, Math.max(floors.get(shard) ?? 0, closing.timestamp));
   }
   return floors;
 }

@@ -51,21 +51,23 @@ export class KeyVersions {
   #merged = new MergingCursor<SstCursor>([]);
   /** The versions from this timestamp on have been shown, or are not wanted. */
   #below: number;
-  #bytes = FIRST_BYTES;
+  #bytes: number;
 
-  /** Will show what `files` have of `key` below a timestamp. `turn` is asked between files, where they are many. */
+  /** Will show what `files` have of `key` below a timestamp. `turn` is asked between files, where they are many. With `isEager` all files are opened at first. */
   constructor(
     tables: Tables,
     files: readonly FileEntry[],
     key: Uint8Array,
     below: number,
     turn: Turn | undefined,
+    isEager = false,
   ) {
     this.#tables = tables;
     this.#left = files.toSorted((left, right) => right.maxTimestamp - left.maxTimestamp).reverse();
     this.#key = key;
     this.#below = below;
     this.#turn = turn;
+    this.#bytes = isEager ? Number.POSITIVE_INFINITY : FIRST_BYTES;
   }
 
   /** The version that the last step came to, until the next one. */
@@ -79,9 +81,22 @@ export class KeyVersions {
     return this.#checked(this.#merged.next());
   }
 
-  /** Loads what it is blocked on; it may be blocked again. */
+  /** Completes a move that was blocked: returns ROW or END. */
   async load(signal: AbortSignal | undefined): Promise<Step> {
-    if (this.#merged.step === BLOCKED) return this.#checked(await this.#merged.load(signal));
+    for (;;) {
+      const loading = this.#merged.step === BLOCKED ? this.#merged.load(signal) : this.#addFiles(signal);
+      const step = this.#checked(await loading);
+      if (step !== BLOCKED) return step;
+    }
+  }
+
+  /** Lets go of all files. */
+  close(): void {
+    for (const { cursor } of this.#sources) cursor.release();
+  }
+
+  /** Opens the next files, and seeks the next version among them and the earlier ones. */
+  async #addFiles(signal: AbortSignal | undefined): Promise<Step> {
     const added = await this.#open(this.#takeFiles(), signal);
     const hasMore = ({ file }: Source): boolean => file.minTimestamp < this.#below;
     for (const source of this.#sources) if (!hasMore(source)) source.cursor.release();
@@ -89,12 +104,7 @@ export class KeyVersions {
     const cursors = this.#sources.map(({ cursor }) => cursor);
     for (const cursor of cursors) cursor.limitReadAhead(this.#tables.readAhead.shareAlone(cursors.length));
     this.#merged = new MergingCursor(cursors, this.#turn);
-    return this.#checked(this.#merged.seek(this.#key, this.#below - 1));
-  }
-
-  /** Lets go of all files. */
-  close(): void {
-    for (const { cursor } of this.#sources) cursor.release();
+    return this.#merged.seek(this.#key, this.#below - 1);
   }
 
   /** Returns BLOCKED in place of a step that a file which is left may have to come before. */

@@ -9,7 +9,7 @@
  * Invariants:
  * - A read at or above every commit of the shard never looks at History.
  * - A file is opened only if its key range and its times allow the key, and read only if its filter does.
- * - No block is loaded that begins above the key.
+ * - No load begins with a block whose keys are all above the key.
  * - Nothing is loaded for a row that is known, once the files that are newer have been passed.
  * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
  */

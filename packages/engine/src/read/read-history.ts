@@ -52,9 +52,10 @@ export async function* readHistory(
   // The newest values are counted from the very newest one.
   const read = span.versions > 0 ? { ...span, to: NEVER } : span;
   const files = filesWith(target.files, key, read);
-  if (files.length === 0) return;
-  const stored = new KeyVersions(target.tables, files, key, read.to, turn);
+  // Were files of these gone when they are needed, any commit since would end the history: see `checkStillKept`.
+  const stored = new KeyVersions(target.tables, files, key, read.to, turn, span.versions > 0);
   try {
+    if ((await stored.load(signal)) !== ROW) return;
     const rangeDeletes = await loadRangeDeletes(target.tables, target.files.delta, signal);
     for await (const page of pagesOf(stored, target.family.rulesWith(rangeDeletes), read, signal))
       yield* entriesOf(page.filter(({ timestamp }) => timestamp < span.to));
@@ -92,7 +93,7 @@ function filesWith(
   );
 }
 
-/** Yields what is to be listed; the values of a page can be asked for until the next one is. */
+/** Yields what is to be listed, from the version that `stored` is at; the values of a page can be asked for until the next one is. */
 async function* pagesOf(
   stored: KeyVersions,
   rules: VersionRules,
@@ -104,8 +105,8 @@ async function* pagesOf(
   let { to, versions } = span;
   let bytes = 0;
   let pageVersions = PAGE_GROWTH;
-  for (let step: Step = BLOCKED; ; step = stored.next()) {
-    while (step === BLOCKED) step = await stored.load(signal);
+  for (let step: Step = ROW; ; step = stored.next()) {
+    if (step === BLOCKED) step = await stored.load(signal);
     if (step !== ROW) break;
     const { row } = stored;
     if (!group.begun) group.begin(row);
@@ -126,7 +127,6 @@ async function* pagesOf(
     group.begin(row);
     group.push(row);
   }
-  if (!group.begun) return;
   yield span.versions === 0
     ? historyOf(group, from, to, rules, horizon)
     : historyWithNewest(group, versions, rules, horizon).filter(({ timestamp }) => timestamp < to);

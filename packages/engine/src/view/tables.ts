@@ -260,7 +260,8 @@ export class Tables implements Shareholder {
       this.#givenUp.delete(file.id);
       return opened.sst();
     } catch (error) {
-      if (signal?.aborted === true) {
+      // Nobody has waited for one that was begun ahead.
+      if (signal?.aborted === true && closing === undefined) {
         this.#givenUp.add(file.id);
         this.#ahead.get(file.id)?.abort();
       }

@@ -41,6 +41,8 @@ const SCATTERED_MAX = 16;
 const GAP_BLOCKS_MAX = 1024;
 /** The size of blocks that are to come is judged by so many at most. */
 const NEAR_BLOCKS_MAX = 32;
+/** Sizes that differ by less may do so by chance, and to fall short costs another round trip. */
+const FAR_SMALLER = 1 / 4;
 
 /** Tells whether a block is worth reading. */
 type IsWanted = (ordinal: number) => boolean;
@@ -387,8 +389,8 @@ export class ReadAhead {
   }
 
   /**
-   * Returns about what so many blocks take from one on, in the direction of the cursor: by those that come next, for large values elsewhere
-   * must not make a stretch of small ones, and no more than by all of the file.
+   * Returns about what so many blocks take from one on, in the direction of the cursor: by the average of the file, unless those that come
+   * next are far smaller. Large values elsewhere must not make a stretch of small ones.
    */
   #bytesOf(ordinal: number, blocks: number): number {
     const all = this.#index.blocks;
@@ -396,7 +398,8 @@ export class ReadAhead {
     const first = Math.max(0, Math.min(this.#direction === 1 ? ordinal : ordinal + 1 - near, all - near));
     const end = Math.min(all, first + near);
     if (first === end) return 0;
-    return blocks * Math.min(this.#bytesWithin(first, end) / (end - first), this.#index.endAt(all - 1) / all);
+    const [own, average] = [this.#bytesWithin(first, end) / (end - first), this.#index.endAt(all - 1) / all];
+    return blocks * (own < FAR_SMALLER * average ? own : average);
   }
 
   /** Returns a window that so many blocks from one on fit into, though they are not all alike. */
