@@ -151,7 +151,7 @@ describe('a history in many files', () => {
 });
 
 describe('in many small shards', () => {
-  const [SHARDS, ROWS] = [64, 10];
+  const [SHARDS, ROWS] = [96, 10];
   const sharded = () =>
     written(
       {},
