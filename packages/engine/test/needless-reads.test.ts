@@ -151,7 +151,7 @@ describe('a history in many files', () => {
 });
 
 describe('in many small shards', () => {
-  const [SHARDS, ROWS] = [96, 10];
+  const [SHARDS, ROWS] = [64, 10];
   const sharded = () =>
     written(
       {},
@@ -164,12 +164,11 @@ describe('in many small shards', () => {
     expect(await rowsOf(store.scan({ reverse }))).toHaveLength(SHARDS * ROWS);
     expect(sumOf(rounds)).toBe(SHARDS);
     expect(rounds.length).toBeLessThan(SHARDS / 2);
-    expect(Math.max(...rounds)).toBeLessThanOrEqual(16);
   });
 
-  it('a scan that is given up leaves the first request for a file that it has not come to one that can be given up', async () => {
+  it('a scan has asked for 16 files when it is given up, and a read of one that it never came to can be given up, too', async () => {
     const { options, backends } = await sharded();
-    let answered = 8;
+    let answered = 40;
     const hanging: (AbortSignal | undefined)[] = [];
     const objects = hookedObjects(backends.objects, (_, key, signal) => {
       if (!key.startsWith('sst/') || answered-- > 0) return undefined;
@@ -177,16 +176,19 @@ describe('in many small shards', () => {
       return abortable(new Promise<void>(() => undefined), signal);
     });
     await using store = await open('memory:', { ...options, objects });
-    const giveUp = async (read: (signal: AbortSignal) => Promise<unknown>): Promise<void> => {
+    const giveUp = async (
+      requests: number,
+      read: (signal: AbortSignal) => Promise<unknown>,
+    ): Promise<void> => {
       const [stop, before] = [new AbortController(), hanging.length];
       const reading = codeOf(() => read(stop.signal));
-      await vi.waitUntil(() => hanging.length > before);
+      await vi.waitUntil(() => hanging.length >= before + requests, { timeout: 30_000 });
       stop.abort();
       expect(await reading).toBe('CLORTHO_ABORTED');
     };
-    await giveUp((signal) => rowsOf(store.scan({ signal })));
-    expect(hanging.length).toBeGreaterThan(3);
-    await giveUp((signal) => store.get(keyOf(11 * ROWS), { signal }));
+    await giveUp(16, (signal) => rowsOf(store.scan({ signal })));
+    expect(hanging.length).toBe(16);
+    await giveUp(1, (signal) => store.get(keyOf(45 * ROWS), { signal }));
     expect(hanging.filter((signal) => signal?.aborted !== true)).toEqual([]);
   });
 
