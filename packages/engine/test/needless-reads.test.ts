@@ -1,7 +1,14 @@
 /** Reads of a few rows take no more requests, bytes or round trips for what else the store has. */
 import { abortable } from '@clortho/base';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type FamilyOptions, type OpenOptions, type Operation, open } from '../src/index.ts';
+import {
+  type FamilyOptions,
+  type MinMax,
+  type OpenOptions,
+  type Operation,
+  open,
+  type Prune,
+} from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
@@ -152,9 +159,9 @@ describe('a history in many files', () => {
 
 describe('in many small shards', () => {
   const [SHARDS, ROWS] = [64, 10];
-  const sharded = () =>
+  const sharded = (family: FamilyOptions = {}) =>
     written(
-      {},
+      family,
       [numbers(SHARDS * ROWS).map((row) => ({ type: 'put', key: keyOf(row), value: noise(row, 100) }))],
       { shards: numbers(SHARDS - 1).map((at) => keyOf((at + 1) * ROWS)) },
     );
@@ -190,6 +197,24 @@ describe('in many small shards', () => {
     expect(hanging.length).toBe(16);
     await giveUp(1, (signal) => store.get(keyOf(45 * ROWS), { signal }));
     expect(hanging.filter((signal) => signal?.aborted !== true)).toEqual([]);
+  });
+
+  it('a pruned scan opens none that statistics rule out', async () => {
+    const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
+    const { writer, newReader } = await sharded({ statistics });
+    const value = (row: number): Uint8Array => Uint8Array.of(row < 20 * ROWS ? 1 : 0);
+    await writer.write(
+      numbers(SHARDS * ROWS).map((row) => ({ type: 'put', key: keyOf(row), value: value(row) })),
+      { timestamp: 2000 },
+    );
+    await writer.compact();
+    const { store, rounds } = await newReader();
+    const prune: Prune = {
+      mayMatch: ({ first }) => first === undefined || (first as MinMax).max > 0,
+      where: () => true,
+    };
+    expect(await rowsOf(store.scan({ prune }))).toHaveLength(20 * ROWS);
+    expect(sumOf(rounds)).toBe(2 * 20);
   });
 
   it('a scan asks none beyond its range, and no more than twice those of its limit', async () => {

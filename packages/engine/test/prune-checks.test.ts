@@ -156,11 +156,12 @@ it('resolves no more folded rows ahead of its consumer than a chunk has', async 
     (_, row) => ({ type: 'merge', key: keyOf(row), value: '+' }) as const,
   );
   await writer.write(operands, { timestamp: 3 });
-  let ahead = 0;
+  let [ahead, most] = [0, 0];
   const skipsBase = { mayMatch: () => false, where: () => ++ahead > 0 };
-  for await (const _ of store.scan({ prune: skipsBase, atLeast: 'latest' }))
-    if (ahead-- > 1024) expect.unreachable();
+  for await (const _ of store.scan({ prune: skipsBase, atLeast: 'latest' })) most = Math.max(most, ahead--);
   expect(ahead).toBe(0);
+  // As many, too, once they have shown to be small.
+  expect(most).toBe(1024);
 });
 
 it('resolves few folded rows ahead of its consumer where they are large', async () => {

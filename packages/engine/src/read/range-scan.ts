@@ -8,7 +8,7 @@
  * - One cut across shards; after a restart on a newer view, the rest of the range at the same times. Where those are truncated, a scan of the newest
  *   state that has returned nothing yet takes the newer view for its own.
  * - The event loop is shared: chunks, and scans one after the other, go on without waiting as long as {@link Turns} allow.
- * - At most one chunk is gathered, and one load under way, at a time.
+ * - At most one chunk is gathered, and one load under way, at a time. Beside it, files of the next shards may be opened (`shards-ahead.ts`).
  */
 import {
   abortable,

@@ -1,13 +1,11 @@
 /** The versions of a key in files whose times overlap in any way. */
-import { encodeUtf8, systemClock } from '@clortho/base';
+import { encodeUtf8 } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import { memoryObjectStore } from '@clortho/object-store';
 import { BLOCKED, encodeSst, PUT, ROW, type Row, type Step } from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KeyVersions } from '../../src/read/key-versions.ts';
-import { StoredFiles } from '../../src/view/stored-files.ts';
-import { Tables } from '../../src/view/tables.ts';
+import { newTables } from '../support/new-tables.ts';
 
 const KEYS = ['j', 'k', 'k\0'].map((key) => encodeUtf8(key));
 const KEY = KEYS[1] as Uint8Array;
@@ -42,13 +40,7 @@ function filesOf(commits: readonly Commit[], tier: FileEntry['tier']): FileEntry
 
 /** Returns the versions below a timestamp, and how many files were open at each. */
 async function listed(files: readonly FileEntry[], below: number) {
-  const tables = new Tables({
-    files: new StoredFiles({ objects: memoryObjectStore(), store: 'store' }),
-    clock: systemClock,
-    cacheBytes: 0,
-    tableBytes: 64 * 1024 * 1024,
-    collectors: () => [],
-  });
+  const tables = newTables(0, 64 * 1024 * 1024);
   const versions = new KeyVersions(tables, files, KEY, below, undefined);
   const found: { readonly timestamp: number; readonly opened: number }[] = [];
   for (let step: Step = BLOCKED; ; step = versions.next()) {

@@ -1,22 +1,14 @@
 /** What open files leave behind. */
-import { encodeUtf8, systemClock } from '@clortho/base';
+import { encodeUtf8 } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import { memoryObjectStore } from '@clortho/object-store';
 import { encodeBatch, PUT } from '@clortho/sst';
 import { expect, it } from 'vitest';
-import { StoredFiles } from '../../src/view/stored-files.ts';
-import { Tables } from '../../src/view/tables.ts';
+import { newTables } from '../support/new-tables.ts';
 
 it('files that are neither listed nor open are forgotten once they are many; the others keep their blocks', async () => {
   const key = encodeUtf8('key');
   const { bytes: content, summary } = encodeBatch([{ key, timestamp: 1, kind: PUT, value: key }]);
-  const tables = new Tables({
-    files: new StoredFiles({ objects: memoryObjectStore(), store: 'store' }),
-    clock: systemClock,
-    cacheBytes: 64 * 1024 * 1024,
-    tableBytes: 100_000,
-    collectors: () => [],
-  });
+  const tables = newTables(64 * 1024 * 1024, 100_000);
   const findsItsBlock = async (id: string): Promise<boolean> => {
     const file = { id, content, bytes: content.length, tailBytes: summary.tailBytes, blocks: 1 } as FileEntry;
     const before = tables.blockStats.entries;
