@@ -6,6 +6,7 @@ import { Tables } from '../../src/view/tables.ts';
 
 /** Returns an empty set with these budgets. */
 export function newTables(cacheBytes: number, tableBytes: number): Tables {
-  const files = new StoredFiles({ objects: memoryObjectStore(), store: 'store' });
+  // Nothing is read early from a store on this machine.
+  const files = new StoredFiles({ objects: { ...memoryObjectStore(), isLocal: false }, store: 'store' });
   return new Tables({ files, clock: systemClock, cacheBytes, tableBytes, collectors: () => [] });
 }
