@@ -20,6 +20,7 @@ import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
 import type { Catalog } from './catalog/catalog.ts';
 import type { StoreRecord } from './catalog/record.ts';
+import { closedError } from './closed-error.ts';
 import { BackPressure } from './commit/back-pressure.ts';
 import { Committer } from './commit/committer.ts';
 import { HeadRoom } from './commit/head-room.ts';
@@ -321,11 +322,6 @@ export class Parts {
       if (!this.#stop.signal.aborted) throw error;
     });
   }
-}
-
-/** Returns what calls of a closed store fail with. */
-export function closedError(): ClorthoError {
-  return new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
 }
 
 function countedSince<Counters extends object>(now: Counters, before: Counters): Counters {

@@ -30,6 +30,7 @@ import type {
   WriteOptions,
   WriteResult,
 } from './api.ts';
+import { closedError } from './closed-error.ts';
 import { conditionOf, readEarly } from './commit/condition.ts';
 import type { CommitRequest } from './commit/pending.ts';
 import { FamilyHandle } from './family-handle.ts';
@@ -49,7 +50,7 @@ import { observedTransaction, observedWrite } from './metrics/observed-write.ts'
 import { checkFamilyName, checkFamilyOptions } from './open/check-options.ts';
 import { ownedFamilyOptions } from './open/owned-options.ts';
 import type { FamilyOptions } from './options.ts';
-import { closedError, type Opened, Parts } from './parts.ts';
+import { type Opened, Parts } from './parts.ts';
 import { NO_OPTIONS, Reader, readerAt } from './read/reader.ts';
 import type { NOT_RESIDENT } from './read/run-lookup.ts';
 import type { ReadCheck, Scan } from './read/scan.ts';

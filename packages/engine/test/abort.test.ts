@@ -121,23 +121,40 @@ it('opening is given up while a backend does not answer, and creates nothing whe
   expect(await contentsOf(backends)).toEqual({});
 });
 
-it('every read of an opening hears of its abort, whether the store is there or not', async () => {
-  const backends = newBackends();
+it.each([
+  [false, 'sst/'],
+  [true, 'checkpoint/'],
+])('every read of an opening hears of its abort; the store is there: %s', async (isThere, read) => {
   const options = { compaction: 'manual', tuning: { threads: 0, tailEdits: 0 } } as const;
-  for (const read of ['sst/', 'checkpoint/']) {
-    const signals = new Map<string, AbortSignal | undefined>();
-    const objects = hookedObjects(backends.objects, (_, key, signal) => signals.set(key, signal));
-    const registers = hookedRegisters(backends.registers, (call, keys, _, signal) => {
-      if (call === 'read') signals.set(keys.join(), signal);
-    });
+  const heard: [key: string, isAborted: boolean | undefined][] = [];
+  for (let nth = 0; heard.length === nth; nth += 1) {
+    const backends = newBackends();
+    if (isThere) {
+      await using writer = await open('memory:', { ...options, ...backends });
+      await writer.put('k', 'v');
+    }
     const stop = new AbortController();
-    const store = await open('memory:', { ...options, objects, registers, signal: stop.signal });
-    stop.abort();
-    expect([...signals.keys()].join(' ')).toContain(read);
-    expect([...signals].filter(([, signal]) => signal?.aborted !== true)).toEqual([]);
-    await store.put('k', 'v');
-    await store.close();
+    let before = nth;
+    const abortAt = (key: string, signal: AbortSignal | undefined): void => {
+      if (before-- !== 0) return;
+      stop.abort();
+      heard.push([key, signal?.aborted]);
+    };
+    const objects = hookedObjects(backends.objects, (_, key, signal) => abortAt(key, signal));
+    const registers = hookedRegisters(backends.registers, (call, keys, when, signal) => {
+      if (call === 'read' && when === 'before') abortAt(keys.join(), signal);
+    });
+    const code = await codeOf(async () => {
+      const store = await open('memory:', { ...options, objects, registers, signal: stop.signal });
+      before = -1;
+      stop.abort();
+      await store.put('k', 'v');
+      await store.close();
+    });
+    expect(code).toBe(heard.length > nth ? 'CLORTHO_ABORTED' : 'none');
   }
+  expect(heard.map(([key]) => key).join(' ')).toContain(read);
+  expect(heard.filter(([, isAborted]) => isAborted !== true)).toEqual([]);
 });
 
 it('the signal of opening means nothing to a store that is open', async () => {

@@ -234,17 +234,19 @@ describe('close', () => {
     await compacting;
   });
 
-  it('ends reads that wait for backends of the caller', async () => {
+  it('ends reads that wait for backends of the caller, and aborts their requests', async () => {
     const gate = newGate();
     const backends = newBackends();
     let isHung = false;
-    const hook = (): unknown => isHung && gate.wait();
+    const hung: [call: string, signal: AbortSignal | undefined][] = [];
+    const hang = (call: string, signal: AbortSignal | undefined): unknown =>
+      isHung && hung.push([call, signal]) && gate.wait();
     const store = await open('memory:', {
       ...quiet,
       cacheBytes: 0,
       tableBytes: 0,
-      objects: hookedObjects(backends.objects, hook),
-      registers: hookedRegisters(backends.registers, hook),
+      objects: hookedObjects(backends.objects, (call, _, signal) => hang(call, signal)),
+      registers: hookedRegisters(backends.registers, (call, _, __, signal) => hang(call, signal)),
     });
     await store.put('k', 'v');
     isHung = true;
@@ -255,6 +257,9 @@ describe('close', () => {
     await gate.reached;
     await store.close();
     expect(await codes).toEqual(reads.map(() => 'CLORTHO_CLOSED'));
+    expect(new Set(hung.map(([call, signal]) => `${call} ${signal?.aborted}`))).toEqual(
+      new Set(['get true', 'read true']),
+    );
     gate.open();
   });
 

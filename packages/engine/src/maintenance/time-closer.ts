@@ -11,6 +11,7 @@
  */
 import { ClorthoError, EMPTY_BYTES, isClorthoError } from '@clortho/base';
 import { type ManifestContext, type ShardState, settledTimestamp } from '@clortho/manifest';
+import { closedError } from '../closed-error.ts';
 import { SharedRounds } from '../shared-rounds.ts';
 import { type KeysRead, positionsOf, type StoreView, shardInterval } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -159,7 +160,7 @@ export class TimeCloser {
   }
 
   #checkOpen(): void {
-    if (this.#stop.aborted) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
+    if (this.#stop.aborted) throw closedError();
   }
 }
 

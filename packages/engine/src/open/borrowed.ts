@@ -1,24 +1,36 @@
 /** Backends that are the caller's: they stay open, so closing the store cannot end what waits for them by closing them. */
-import { ClorthoError } from '@clortho/base';
+import { abortable, shared, withEither } from '@clortho/base';
+import { closedError } from '../closed-error.ts';
 import type { Backends } from './backends.ts';
 
-/** Returns backends whose reads fail with `CLORTHO_CLOSED` once they are closed, also those under way. Methods must be own properties. */
+/** Returns backends whose reads are aborted once they are closed, and fail with `CLORTHO_CLOSED` whether they heed that or not. Methods must be own properties. */
 export function borrowed({ objects, registers, close }: Backends): Backends {
-  const waiting = new Set<(error: unknown) => void>();
-  let closed: ClorthoError | undefined;
-  const untilClosed = <T>(read: () => Promise<T>): Promise<T> =>
-    new Promise((resolve, reject) => {
-      if (closed !== undefined) throw closed;
-      const answer = read();
-      waiting.add(reject);
-      answer.finally(() => waiting.delete(reject)).then(resolve, reject);
-    });
+  const closing = new AbortController();
+  const closed = shared(closing.signal);
+  const untilClosed = async <T>(
+    signal: AbortSignal | undefined,
+    read: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T> => {
+    if (closed.aborted) throw closed.reason;
+    try {
+      return await abortable(withEither(closed, signal, read), closed);
+    } catch (error) {
+      throw closed.aborted ? closed.reason : error;
+    }
+  };
   return {
-    objects: { ...objects, get: (key, options) => untilClosed(() => objects.get(key, options)) },
-    registers: { ...registers, read: (keys, options) => untilClosed(() => registers.read(keys, options)) },
+    objects: {
+      ...objects,
+      get: (key, options) =>
+        untilClosed(options?.signal, (signal) => objects.get(key, { ...options, signal })),
+    },
+    registers: {
+      ...registers,
+      read: (keys, options) =>
+        untilClosed(options?.signal, (signal) => registers.read(keys, { ...options, signal })),
+    },
     close() {
-      closed = new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
-      for (const reject of waiting) reject(closed);
+      closing.abort(closedError());
       return close();
     },
   };

@@ -13,6 +13,7 @@ import { type Clock, ClorthoError, isClorthoError, limiter, type Random } from '
 import { decodePins, encodePins, PINS_PREFIX, type Pin, type Pins, pinsKey } from '@clortho/manifest';
 import { REGISTER_BYTES_MAX, type RegisterStore } from '@clortho/registers';
 import { Alarm } from '../alarm.ts';
+import { closedError } from '../closed-error.ts';
 
 /** How long a session lives without being renewed. */
 export const LEASE_MS = 60_000;
@@ -197,7 +198,7 @@ export class PinSession {
         await this.#writeNow(true).catch((error: unknown) => {
           if (error !== this.#lost && !isClorthoError(error, 'CLORTHO_CORRUPT')) ignoreUnavailable(error);
         });
-      this.#lost ??= new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
+      this.#lost ??= closedError();
     });
   }
 

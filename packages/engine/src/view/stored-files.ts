@@ -22,6 +22,7 @@ import { abortable, type Clock, ClorthoError, isClorthoError, shared } from '@cl
 import type { DiskCache, DiskCacheStats, FetchRange } from '@clortho/block-cache';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import type { GetOptions, ObjectStore } from '@clortho/object-store';
+import { closedError } from '../closed-error.ts';
 import { finishesWithin } from '../finishes-within.ts';
 import type { StoreEvent } from '../options.ts';
 import { SpareMemory } from './spare-memory.ts';
@@ -289,7 +290,7 @@ export class StoredFiles {
     { lane, allocate }: Pick<GetOptions, 'lane' | 'allocate'> = {},
   ): Promise<Uint8Array> {
     // The object store may be the caller's, and stay open.
-    if (this.#close.signal.aborted) throw new ClorthoError('CLORTHO_CLOSED', 'the store is closed');
+    if (this.#close.signal.aborted) throw closedError();
     const { objects } = this.#context;
     let cause: unknown;
     try {

@@ -7,11 +7,12 @@
  * - What is damaged is `CLORTHO_CORRUPT` naming the object; what is gone, or too short, is `stored-files.ts`'s to tell.
  */
 
-import { type Clock, ClorthoError, copyBytes, isClorthoError, withEither } from '@clortho/base';
+import { type Clock, copyBytes, isClorthoError, withEither } from '@clortho/base';
 import { type BlockCache, blockCache, type MissCurve } from '@clortho/block-cache';
 import { bytesOf } from '@clortho/compaction';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
+import { closedError } from '../closed-error.ts';
 import { copyInTurns, Pace } from '../pace.ts';
 import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balance.ts';
 import { HashIndex } from './hash-index.ts';
@@ -268,7 +269,7 @@ export class Tables implements Shareholder {
       throw isClorthoError(error, 'CLORTHO_ABORTED') &&
         signal?.aborted !== true &&
         this.#context.files.closing.aborted
-        ? new ClorthoError('CLORTHO_CLOSED', 'the store is closed')
+        ? closedError()
         : error;
     } finally {
       this.#opening.delete(file.id);
