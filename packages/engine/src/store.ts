@@ -297,7 +297,7 @@ export class Store {
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if there is no such shard, or the key is not inside it, above its first
    *   key, or longer than 64 bytes; `CLORTHO_UNSUPPORTED` with registers that cannot change several at once;
-   *   `CLORTHO_CONFLICT`, `CLORTHO_OUTCOME_UNKNOWN`, `CLORTHO_UNAVAILABLE`.
+   *   `CLORTHO_OUTCOME_UNKNOWN`, `CLORTHO_UNAVAILABLE`.
    */
   async splitShard(shard: number, key: Bytes, options: CallOptions = {}): Promise<SplitResult> {
     this.#checkWritable();

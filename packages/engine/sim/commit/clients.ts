@@ -55,7 +55,12 @@ async function writeBatch(client: Client): Promise<void> {
   }
   const attempt = await attemptWrite(client, effects, [], () => client.store.write(operations));
   // A batch depends on nothing: races are run again until they are won.
-  if (attempt.error !== undefined && isClorthoError(attempt.error, 'CLORTHO_CONFLICT')) throw attempt.error;
+  const { error } = attempt;
+  if (
+    isClorthoError(error) &&
+    (error.code === 'CLORTHO_CONFLICT' || error.message.includes('lost all its races'))
+  )
+    throw error;
 }
 
 async function putIf(client: Client): Promise<void> {

@@ -14,12 +14,13 @@
  *   here then.
  * - Every accepted batch is settled: by its commit, or when it is abandoned, after which none is sent any more.
  */
-import { type Clock, ClorthoError, type Random, Rounds, randomFraction, shared } from '@clortho/base';
+import { type Clock, ClorthoError, type Random, Rounds, shared } from '@clortho/base';
 import { mintToken } from '@clortho/manifest';
 import type { WriteResult } from '../api.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { noteCommit } from '../metrics/observed-write.ts';
 import { Pace } from '../pace.ts';
+import { backOff, lostRaces, RACES_AT_ONCE, RACES_MAX } from '../races.ts';
 import { Answers } from './answers.ts';
 import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';
 import { CommitQueue } from './commit-queue.ts';
@@ -42,8 +43,6 @@ const GATHER_MS_MAX = 4;
 /** … or than this, while so many do in every turn: then the thread is busy with callers, and commits take it from them. */
 const CROWD_MS_MAX = 16;
 const CROWD_BATCHES = 4;
-/** How often a lost race is tried again before the caller is told. */
-const RACES_MAX = 100;
 
 /** Commits batches in order of arrival. */
 export class Committer {
@@ -94,8 +93,8 @@ export class Committer {
   /**
    * Commits a batch and returns its timestamp and token.
    *
-   * @throws {ClorthoError} `CLORTHO_CONFLICT` if a named timestamp is not above what is settled, a condition does
-   *   not hold, or races were lost too often; `CLORTHO_OUTCOME_UNKNOWN`, `CLORTHO_UNAVAILABLE`, `CLORTHO_ABORTED`.
+   * @throws {ClorthoError} `CLORTHO_CONFLICT` if a named timestamp is not above what is settled, or a condition does
+   *   not hold; `CLORTHO_UNAVAILABLE`, also if races were lost too often; `CLORTHO_OUTCOME_UNKNOWN`, `CLORTHO_ABORTED`.
    */
   submit(request: CommitRequest): Promise<WriteResult> {
     return this.#queue.submit(request);
@@ -236,11 +235,10 @@ export class Committer {
           noteCommit(metrics, { beganMs, batches: group.length, uploads, races: race });
           return;
         }
-        if (race >= RACES_MAX) {
-          throw new ClorthoError('CLORTHO_CONFLICT', `the commit lost ${race} races in a row`);
-        }
-        if (race > 2) await this.#clock.sleep(randomFraction(this.#random) * Math.min(2 ** race, 250));
+        if (race >= RACES_MAX) throw lostRaces('the commit');
+        await backOff(this.#context.manifest, race);
         await keeper.refresh();
+        if (race >= RACES_AT_ONCE) await this.#swapper.catchUp(group, uploads);
       }
     } catch (error) {
       for (const pending of group) pending.reject(error);

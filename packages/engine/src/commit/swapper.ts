@@ -38,6 +38,11 @@ export interface SwapperContext {
   readonly heads: HeadRoom;
 }
 
+/** A condition that is asked in less has waited for nothing; … */
+const CAUGHT_UP_MS = 1;
+/** … one that takes more than this part of the time before will not get much faster. */
+const FASTER = 3 / 4;
+
 /** See the module. One attempt at a time. */
 export class Swapper {
   readonly #context: SwapperContext;
@@ -71,8 +76,8 @@ export class Swapper {
   ): Promise<WriteResult | undefined> {
     const { keeper } = this.#context;
     const { view } = keeper;
-    const { condition, reads } = group[0] as Pending;
-    const shards = new Set([...uploads.map(({ file }) => file.place.shard), ...(reads?.(view) ?? [])]);
+    const { condition } = group[0] as Pending;
+    const shards = shardsOf(group[0] as Pending, uploads, view);
     // A batch of range deletes over nothing changes nothing: it happens at the last commit.
     const isEmpty = uploads.length === 0;
     if (condition === undefined) {
@@ -90,6 +95,25 @@ export class Swapper {
       const again = await this.#decide(group[0] as Pending, condition, shards, newest);
       return again === undefined ? undefined : this.#swap(group, uploads, token, newest, again);
     });
+  }
+
+  /**
+   * Asks the condition of a group, if it has one, on ever newer views for as long as that gets faster. An attempt needs its shards to stand still
+   * while it asks, and after a pause there is more to read than any gap between the commits of others allows.
+   */
+  async catchUp(group: readonly Pending[], uploads: readonly Upload[]): Promise<void> {
+    const { keeper, manifest } = this.#context;
+    const pending = group[0] as Pending;
+    if (pending.condition === undefined) return;
+    for (let lastMs = Number.POSITIVE_INFINITY; ; ) {
+      const { view } = keeper;
+      const beganMs = manifest.clock.monotonic();
+      await this.#decide(pending, pending.condition, shardsOf(pending, uploads, view), view);
+      const tookMs = manifest.clock.monotonic() - beganMs;
+      if (tookMs < CAUGHT_UP_MS || tookMs > FASTER * lastMs) return;
+      lastMs = tookMs;
+      await keeper.refresh();
+    }
   }
 
   /** Returns a timestamp at which a condition holds on `view`; `undefined` if one of the shards is not there any more. */
@@ -193,6 +217,11 @@ export class Swapper {
       `the timestamp is not above what was committed or read: timestamp=${named} settled=${settled}`,
     );
   }
+}
+
+/** Returns the shards that take part in the swap of a group, of which `pending` is the first. */
+function shardsOf({ reads }: Pending, uploads: readonly Upload[], view: StoreView): Set<number> {
+  return new Set([...uploads.map(({ file }) => file.place.shard), ...(reads?.(view) ?? [])]);
 }
 
 function stateAt(view: StoreView, shard: number): ShardState {

@@ -1,11 +1,8 @@
 /** Administrative changes of several shards at once: closing times, moving horizons. */
-import { ClorthoError, randomFraction } from '@clortho/base';
 import { type HeadPatch, type ManifestContext, mintToken, type ShardState } from '@clortho/manifest';
+import { backOff, lostRaces, RACES_MAX } from '../races.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
-
-/** How often a lost race is tried again. */
-const RACES_MAX = 100;
 
 /** After so many, the shards are changed one by one: where others commit all the time, a swap of all would lose for ever. */
 const RACES_TOGETHER = 3;
@@ -15,7 +12,7 @@ const RACES_TOGETHER = 3;
  *
  * `patchOf` is asked again after a lost race.
  *
- * @throws {ClorthoError} `CLORTHO_CONFLICT` if races were lost too often; what the registers throw.
+ * @throws {ClorthoError} `CLORTHO_UNAVAILABLE` if races were lost too often; what the registers throw.
  */
 export async function changeShards(
   manifest: ManifestContext,
@@ -39,8 +36,8 @@ export async function changeShards(
       race = RACES_TOGETHER - 1;
       continue;
     }
-    if (race > 2) await manifest.clock.sleep(randomFraction(manifest.random) * Math.min(2 ** race, 250));
+    await backOff(manifest, race);
     await keeper.refresh();
   }
-  throw new ClorthoError('CLORTHO_CONFLICT', `a change of the shards lost ${RACES_MAX} races in a row`);
+  throw lostRaces('a change of the shards');
 }

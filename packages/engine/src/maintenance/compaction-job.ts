@@ -9,7 +9,7 @@
  *   of its inputs there goes to disk as well.
  * - Large outputs that memory would not keep do not come to this thread, if the object store has drafts.
  */
-import { ClorthoError, copyBytes, isClorthoError } from '@clortho/base';
+import { copyBytes, isClorthoError } from '@clortho/base';
 import {
   bytesOf,
   type DropPlan,
@@ -44,6 +44,7 @@ import { fileEntryOf } from '../commit/file-entry-of.ts';
 import type { HeadRoom } from '../commit/head-room.ts';
 import type { Tuning } from '../options.ts';
 import { copyInTurns } from '../pace.ts';
+import { lostRaces, RACES_MAX } from '../races.ts';
 import { stateOfShard } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import { Succession } from '../view/succession.ts';
@@ -77,8 +78,6 @@ export interface JobResult {
   readonly rowsWritten: number;
 }
 
-/** How often a lost race is tried again. */
-const RACES_MAX = 100;
 /** A merge of runs in the head and no more than this does not wait for its share of the rate: commits wait for it. */
 const URGENT_BYTES_MAX = 1024 * 1024;
 
@@ -267,7 +266,7 @@ async function commitPlan(
     if (isDone) return isValid ? added : undefined;
     await keeper.refresh();
   }
-  throw new ClorthoError('CLORTHO_CONFLICT', `a compaction lost ${RACES_MAX} races in a row`);
+  throw lostRaces('a compaction');
 }
 
 /**

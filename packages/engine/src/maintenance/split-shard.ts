@@ -1,11 +1,12 @@
 /** Splitting a shard of an open store: the protocol is in `@clortho/manifest`, here it meets the view. */
-import { ClorthoError, compareBytes, isClorthoError, randomFraction } from '@clortho/base';
+import { ClorthoError, compareBytes, isClorthoError } from '@clortho/base';
 import {
   type ManifestContext,
   type ShardMap,
   SPLIT_KEY_BYTES_MAX,
   splitShard as splitHead,
 } from '@clortho/manifest';
+import { backOff, lostRaces, RACES_MAX } from '../races.ts';
 import { shardInterval, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 
@@ -19,14 +20,12 @@ export interface SplitResult {
 
 /** More could not be read as one cut. */
 const SHARDS_MAX = 100;
-/** How often a lost race is tried again. */
-const RACES_MAX = 100;
 
 /**
  * Splits `shard` at `key`, which becomes the first key of its right part. `send` is called before a swap, and may throw in place of the first.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if there is no such shard, the key is not inside it or too long, or there are
- *   too many shards; `CLORTHO_CONFLICT` if races were lost too often; `CLORTHO_UNSUPPORTED` if the registers cannot
+ *   too many shards; `CLORTHO_UNAVAILABLE` if races were lost too often; `CLORTHO_UNSUPPORTED` if the registers cannot
  *   change several at once; `CLORTHO_OUTCOME_UNKNOWN`, `CLORTHO_UNAVAILABLE`.
  */
 export async function splitShard(
@@ -57,9 +56,9 @@ export async function splitShard(
   for (let race = 0; race < RACES_MAX; race += 1) {
     const outcome = await keeper.inTurn([shard], trySplit);
     if (outcome !== 'lost') return outcome;
-    if (race > 2) await manifest.clock.sleep(randomFraction(manifest.random) * Math.min(2 ** race, 250));
+    await backOff(manifest, race);
   }
-  throw new ClorthoError('CLORTHO_CONFLICT', `a split lost ${RACES_MAX} races in a row: shard=${shard}`);
+  throw lostRaces(`the split of shard ${shard}`);
 }
 
 function checkSplit(map: ShardMap, shard: number, key: Uint8Array): void {

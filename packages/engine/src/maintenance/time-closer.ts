@@ -59,7 +59,7 @@ export class TimeCloser {
   /**
    * Returns a view in which `timestamp` is settled on the shards that are read.
    *
-   * @throws {ClorthoError} `CLORTHO_INVALID` if it is read-only and cannot; `CLORTHO_UNAVAILABLE`, `CLORTHO_CONFLICT`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
+   * @throws {ClorthoError} `CLORTHO_INVALID` if it is read-only and cannot; `CLORTHO_UNAVAILABLE`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
    */
   async close(timestamp: number, read: KeysRead, signal?: AbortSignal): Promise<StoreView> {
     const keeper = this.#keeper;

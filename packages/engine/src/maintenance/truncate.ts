@@ -20,6 +20,7 @@ import {
 } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
+import { lostRaces, RACES_MAX } from '../races.ts';
 import { type Held, type HeldReader, pinnedTimes } from '../snapshot/held.ts';
 import { type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -114,7 +115,7 @@ async function dropInShard(
   numbers: readonly number[],
 ): Promise<readonly FileEntry[]> {
   const pins = pinnedTimes(held, head.shard);
-  for (let race = 0; race < 100; race += 1) {
+  for (let race = 0; race < RACES_MAX; race += 1) {
     let files: readonly FileEntry[] = [];
     const isDone = await keeper.tryChange([head.shard], (view) => {
       const state = stateOfShard(view, head.shard);
@@ -126,7 +127,7 @@ async function dropInShard(
     if (isDone) return files;
     await keeper.refresh();
   }
-  throw new ClorthoError('CLORTHO_CONFLICT', 'dropping history lost 100 races in a row');
+  throw lostRaces('dropping history');
 }
 
 function unreadable(

@@ -19,14 +19,26 @@ import {
   keySuccessor,
 } from '@clortho/base';
 import { type Edit, type ShardState, shardPosition } from '@clortho/manifest';
+import { NEVER } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
 import type { Pace } from '../pace.ts';
 import { overlaps } from '../read/file-bounds.ts';
 import { GETS_IN_FLIGHT_MAX } from '../read/lookups.ts';
 import type { Reader } from '../read/reader.ts';
-import { editsSince, type StoreView, shardInterval, stateOfShard } from '../view/store-view.ts';
+import {
+  editsSince,
+  positionsWithin,
+  type StoreView,
+  shardInterval,
+  stateOfShard,
+} from '../view/store-view.ts';
+import type { Tables } from '../view/tables.ts';
+import { mayHaveChanged } from './changed-since.ts';
 import { RowDigest } from './row-digest.ts';
+
+/** So many shards of a range are looked into at a time. */
+const SHARDS_AT_ONCE = 8;
 
 interface PointRead {
   readonly family: Family;
@@ -35,11 +47,23 @@ interface PointRead {
   readonly timestamp: number | undefined;
 }
 
+/** With what, and for which commit, reads are validated. */
+export interface Validation {
+  readonly reader: Reader;
+  readonly tables: Tables;
+  /** That of the commit. */
+  readonly timestamp: number;
+  readonly pace: Pace;
+  readonly signal: AbortSignal | undefined;
+}
+
 /** A range under way: the rows of the store that were read, and how far. */
 export class RangeRead {
   readonly family: Family;
   readonly reverse: boolean;
   readonly digest: RowDigest = new RowDigest();
+  /** The lowest timestamp of those rows. */
+  oldest: number = NEVER;
   readonly #whole: KeyInterval;
   #interval: KeyInterval;
 
@@ -68,6 +92,7 @@ export class RangeRead {
   row(key: Uint8Array, timestamp: number): void {
     const { start, end } = this.#whole;
     this.digest.add(key, timestamp);
+    this.oldest = Math.min(this.oldest, timestamp);
     // The key is the caller's.
     this.#interval = this.reverse ? { start: copyBytes(key), end } : { start, end: keySuccessor(key) };
   }
@@ -82,14 +107,17 @@ export class RangeRead {
 export class ReadSet {
   /** A view in which all reads stand. */
   #view: StoreView;
+  /** Rows that they have not seen may have expired as late as this. */
+  #time: number;
   readonly #points: PointRead[] = [];
   /** The shards of those, in the view that was last asked about: a number stands for the same keys as long as it is there. */
   #pointShards = new Set<number>();
   readonly #ranges: RangeRead[] = [];
 
-  /** Creates the empty set of reads in `view`. */
-  constructor(view: StoreView) {
+  /** Creates the empty set of reads in `view`, at a time. */
+  constructor(view: StoreView, time: number) {
     this.#view = view;
+    this.#time = time;
   }
 
   /** Notes what was found of a key. */
@@ -122,14 +150,17 @@ export class ReadSet {
    *
    * @throws {ClorthoError} `CLORTHO_CONFLICT` naming one that does not.
    */
-  async validate(reader: Reader, newest: StoreView, pace: Pace, signal?: AbortSignal): Promise<void> {
+  async validate(newest: StoreView, validation: Validation): Promise<void> {
+    const { reader, timestamp: time, pace, signal } = validation;
     const edits = newest.shards.map((state) => this.#editsUpTo(state));
     const doubtful: PointRead[] = [];
     await pace.run(
       eachInSteps(this.#points, (point) => {
-        const { family, key } = point;
+        const { family, key, timestamp = NEVER } = point;
         const since = edits[shardPosition(newest.map, key)];
-        if (mayDiffer(family, { start: key, end: keySuccessor(key) }, since)) doubtful.push(point);
+        const keys = { start: key, end: keySuccessor(key) };
+        if (this.#mayHaveExpired(family, timestamp, time) || mayDiffer(family, keys, since))
+          doubtful.push(point);
       }),
     );
     await overlapping(doubtful.length, GETS_IN_FLIGHT_MAX, async (index) => {
@@ -138,15 +169,42 @@ export class ReadSet {
       if (version !== timestamp)
         throw conflict(`a key that was read: ${timestamp ?? 'absent'} is ${version ?? 'absent'}`);
     });
-    for (const range of this.#ranges) {
-      const isDoubtful = edits.some((since, position) => {
-        const part = intersectIntervals(range.interval, shardInterval(newest, position));
-        return !isEmptyInterval(part) && mayDiffer(range.family, part, since);
-      });
-      if (isDoubtful) await validateRange(reader, newest, range, signal);
-      if (pace.isDue()) await pace.pause();
-    }
+    await overlapping(this.#ranges.length, GETS_IN_FLIGHT_MAX, async (index) => {
+      const range = this.#ranges[index] as RangeRead;
+      if (await this.#isDoubtful(range, newest, edits, validation))
+        await validateRange(range, newest, validation);
+      await pace.step();
+    });
     this.#view = newest;
+    this.#time = Math.max(this.#time, time);
+  }
+
+  /** Tells whether a range has to be read again. `edits` are those of the shards of `newest`. */
+  async #isDoubtful(
+    { family, interval: whole, oldest }: RangeRead,
+    newest: StoreView,
+    edits: readonly (readonly Edit[] | undefined)[],
+    { tables, timestamp, signal }: Validation,
+  ): Promise<boolean> {
+    if (isEmptyInterval(whole)) return false;
+    if (this.#mayHaveExpired(family, oldest, timestamp)) return true;
+    const [first, last] = positionsWithin(newest, whole);
+    let isDoubtful = false;
+    await overlapping(last + 1 - first, SHARDS_AT_ONCE, async (index) => {
+      const state = newest.shards[first + index] as ShardState;
+      const interval = intersectIntervals(whole, shardInterval(newest, first + index));
+      if (isDoubtful || !mayDiffer(family, interval, edits[first + index])) return;
+      const since = stateOfShard(this.#view, state.head.shard)?.head.upper;
+      if (since === undefined || (await mayHaveChanged(tables, state, { family, interval, since, signal })))
+        isDoubtful = true;
+    });
+    return isDoubtful;
+  }
+
+  /** Tells whether other rows may be alive at `time` although nobody has committed anything; the `oldest` that was seen is of that timestamp. */
+  #mayHaveExpired({ record }: Family, oldest: number, time: number): boolean {
+    if (record.filter !== undefined) return true;
+    return record.ttlMs !== 0 && (time < this.#time || oldest + record.ttlMs * 1000 <= time);
   }
 
   /** Returns what happened to a shard since the reads were known to stand; `undefined` if that is not known any more. */
@@ -160,10 +218,9 @@ function shardOf({ map }: StoreView, key: Uint8Array): number {
   return map.shards[shardPosition(map, key)] as number;
 }
 
-/** Tells whether rows of an interval may be others than before `edits`. */
+/** Tells whether `edits` may have been on an interval, by the bounds of their files. */
 function mayDiffer({ record }: Family, interval: KeyInterval, edits: readonly Edit[] | undefined): boolean {
-  // Rows may end although nobody commits anything.
-  if (edits === undefined || record.ttlMs !== 0 || record.filter !== undefined) return true;
+  if (edits === undefined) return true;
   const isOn = ({ family }: { readonly family: number }): boolean => family === record.number;
   // What commits no rows leaves the newest state as it is, as merges do; but logs drop files.
   return edits.some(({ timestamp, added, removed }) =>
@@ -174,10 +231,9 @@ function mayDiffer({ record }: Family, interval: KeyInterval, edits: readonly Ed
 }
 
 async function validateRange(
-  reader: Reader,
-  view: StoreView,
   range: RangeRead,
-  signal: AbortSignal | undefined,
+  view: StoreView,
+  { reader, signal }: Validation,
 ): Promise<void> {
   const { digest, reverse, family, interval } = range;
   const found = new RowDigest();

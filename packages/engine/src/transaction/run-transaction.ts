@@ -112,7 +112,7 @@ async function runOnce<T>(
     conflicts.push(error);
     throw error;
   });
-  const transaction = new Transaction(view, reader, context.familyOf, context.check, options.signal);
+  const transaction = new Transaction(view, now, reader, context.familyOf, context.check, options.signal);
   let value: T;
   try {
     value = await abortable(Promise.resolve(work(transaction)), options.signal);
@@ -128,7 +128,13 @@ async function runOnce<T>(
       // A file that vanishes while reads are checked belongs to a view whose swap would be lost: any newer view will do.
       const checker = readerOf(context, timestamp, context.reader.source.replace);
       try {
-        await reads.validate(checker, newest, new Pace(context.clock, 1), options.signal);
+        await reads.validate(newest, {
+          reader: checker,
+          tables: context.reader.tables,
+          timestamp,
+          pace: new Pace(context.clock, 1),
+          signal: options.signal,
+        });
       } catch (cause) {
         // The caller has named no time: a range lost its files to later commits, and cannot be read to its end as it was.
         const error = isClorthoError(cause, 'CLORTHO_HISTORY_TRUNCATED')

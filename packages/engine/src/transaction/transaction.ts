@@ -57,9 +57,10 @@ export class Transaction {
   readonly #signal: AbortSignal | undefined;
   #ended = false;
 
-  /** Made by {@link Store.transact}; reads `view` through `reader`. `signal` is that of reads which have none of their own. */
+  /** Made by {@link Store.transact}; reads `view` through `reader`, whose clock stands at `time`. `signal` is that of reads which have none of their own. */
   constructor(
     view: StoreView,
+    time: number,
     reader: Reader,
     familyOf: (name: string | undefined) => Family,
     checkStore: ReadCheck,
@@ -70,7 +71,7 @@ export class Transaction {
     this.#view = view;
     this.#reader = reader;
     this.#familyOf = familyOf;
-    this.#reads = new ReadSet(view);
+    this.#reads = new ReadSet(view, time);
     this.#writes = new PendingWrites(familyOf);
   }
 
