@@ -170,7 +170,10 @@ export class Parts {
         },
       },
     };
-    const { source: _, ...reader } = this.readerContext;
+    const { source: _, ...ofStore } = this.readerContext;
+    // All snapshots share their turns, which wait for no refresh.
+    const pinned = { ...ofStore, known: this.#known, turns: new Turns(this.#clock, () => undefined) };
+    const reader = { ...pinned, points: new PointReads(pinned) };
     const settle =
       options.readOnly === true ? undefined : (time: number) => this.times.close(time, EVERYTHING);
     this.snapshots = new Snapshots({ manifest, metrics, keeper, reader, settle });

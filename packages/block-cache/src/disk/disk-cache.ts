@@ -146,8 +146,8 @@ export interface DiskCache {
    * @throws {ClorthoError} `CLORTHO_ABORTED`.
    */
   missing(object: CachedObject, options?: WarmOptions): Promise<number>;
-  /** Removes an object. Fetches of it that are in flight reach their callers and not the cache; a `warm` of it goes on. */
-  delete(object: CachedObject): Promise<void>;
+  /** Removes an object, or the pages that a range of it lies in. Fetches of it that are in flight reach their callers and not the cache; a `warm` of it goes on. */
+  delete(object: CachedObject, range?: Pick<WarmOptions, 'offset' | 'length'>): Promise<void>;
   /** Resolves once every page that waits to be written has been, or has not been kept. */
   settled(): Promise<void>;
   /** Returns the counters as of this call. */
@@ -318,8 +318,8 @@ function diskCache({
       }
       return missing;
     },
-    async delete(object) {
-      const keys = keysOf(object, 0, object.bytes);
+    async delete(object, { offset = 0, length = object.bytes - offset } = {}) {
+      const keys = keysOf(object, offset, length);
       loader.forget(keys);
       writer.forget(keys);
       await store.drop(keys);

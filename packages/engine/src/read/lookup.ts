@@ -102,6 +102,11 @@ export class Lookup {
     return this.#cursor?.awaitedBlock ?? -1;
   }
 
+  /** Whether a block is all that it wants now: with an operand, its load would begin others. */
+  get mayFollow(): boolean {
+    return this.#cursor !== undefined && this.#group.length === 0;
+  }
+
   /** How many versions it has come to. */
   get versions(): number {
     return this.#group.length;
@@ -170,19 +175,18 @@ export class Lookup {
       const loading =
         this.#early?.join(cursor, signal) ?? (isAlone ? cursor.loadKey(signal) : cursor.load(signal));
       this.#seekAhead(signal);
-      this.#step = await loading;
-      this.#reads += this.#target?.known?.costs.readsOf(cursor.block) ?? 0;
+      this.#arrive(await loading);
     }
   }
 
   /** As {@link load}, at once, if the last step was blocked on a block that is at hand. Tells whether it was. */
   loadAtOnce(): boolean {
-    const cursor = this.#cursor;
-    const step = cursor?.peekKey();
-    if (cursor === undefined || step === undefined) return false;
-    this.#step = step;
-    this.#reads += this.#target?.known?.costs.readsOf(cursor.block) ?? 0;
-    return true;
+    return this.#arrive(this.#cursor?.peekKey());
+  }
+
+  /** The same, if `other` has just loaded that block. */
+  follow(other: Lookup): boolean {
+    return this.#arrive(other.#cursor && this.#cursor?.follow(other.#cursor));
   }
 
   /**
@@ -217,6 +221,14 @@ export class Lookup {
   #open(): LookupTarget {
     if (this.#target === undefined) throw new TypeError('a lookup is started before it steps');
     return this.#target;
+  }
+
+  /** Takes the step that a load of a block has come to, if there was one. */
+  #arrive(step: Step | undefined): boolean {
+    if (step === undefined) return false;
+    this.#step = step;
+    this.#reads += this.#target?.known?.costs.readsOf(this.#cursor?.block) ?? 0;
+    return true;
   }
 
   #resolveVersions({

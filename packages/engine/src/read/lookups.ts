@@ -7,7 +7,7 @@
  * Keys are taken as they come: of many, most find their blocks in memory by then. Where blocks have to be loaded again instead, the keys that are left are sorted.
  *
  * Invariants:
- * - Those that wait for the same block share one load, however small the cache is.
+ * - Those that wait for the same block share one load, however small the cache is; two, if the key of the first lies behind its last row.
  * - No more than {@link GETS_IN_FLIGHT_MAX} loads are on their way; once a call has failed, none is.
  */
 import { abortable, allEnded, type Clock, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
@@ -24,6 +24,8 @@ export const GETS_IN_FLIGHT_MAX = 64;
 const KEYS_PER_LOAD = 32;
 /** So many lookups wait at a time. */
 const BLOCKED_MAX = 1000;
+/** To wait for a read from a folder takes as long as so many lookups that wait. */
+const CROWD_KEYS = 8;
 /** Sorting pays once this part of the loads are repeated ones. */
 const REPEATED_FRACTION = 1 / 16;
 
@@ -135,7 +137,19 @@ export class Lookups<T> {
     running.place = place;
     running.lookup.start(target, key);
     const pause = this.#goOn(running);
-    return this.#blocked.length < BLOCKED_MAX ? pause : Promise.resolve(pause).then(() => this.#finish());
+    const isDue = this.#blocked.length >= BLOCKED_MAX || this.#isCrowded(target);
+    return isDue ? Promise.resolve(pause).then(() => this.#finish()) : pause;
+  }
+
+  /** Tells whether the last few all wait for one block of this machine: so will the next, and to find it in memory takes a third as long as to wait. */
+  #isCrowded({ tables }: LookupTarget): boolean {
+    if (!tables.isLocal || this.#repeats > 0 || this.#blocked.length < CROWD_KEYS) return false;
+    const { file, block } = (this.#blocked.at(-1) as Running).lookup;
+    for (let back = 2; back <= CROWD_KEYS; back += 1) {
+      const { lookup } = this.#blocked.at(-back) as Running;
+      if (lookup.block !== block || lookup.file !== file) return false;
+    }
+    return block >= 0;
   }
 
   #newRunning(): Running {
@@ -173,7 +187,13 @@ export class Lookups<T> {
   /** Waits only where it has to: groups that were loaded together end together, and the next ones ask at one moment. */
   async #load(group: Group): Promise<void> {
     throwIfAborted(this.#signal);
-    await allEnded(group.waiting.map(({ lookup }) => lookup.load(group.isAlone, this.#signal)));
+    const load = (lookup: Lookup): Promise<void> => lookup.load(group.isAlone, this.#signal);
+    const lookups = group.waiting.map(({ lookup }) => lookup);
+    // To wait for a load costs more than a lookup does.
+    const [leader, ...followers] = lookups.filter((lookup) => lookup.mayFollow);
+    await allEnded(lookups.filter((lookup) => lookup === leader || !lookup.mayFollow).map(load));
+    const left = followers.filter((lookup) => !lookup.follow(leader as Lookup));
+    if (left.length > 0) await allEnded(left.map(load));
     await this.#goOnWith(group);
   }
 

@@ -171,6 +171,11 @@ export class RangeScan {
     }
   }
 
+  /** Hears that the rows which it has just returned are taken one by one. */
+  noteSingly(rows: GatheredRows): void {
+    this.#context.turns.noteRows(rows.length);
+  }
+
   /** Lets go of everything and reports: at once, unless a load is under way. Idempotent. */
   close(): Promise<void> | undefined {
     this.#left = 0;

@@ -192,6 +192,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
     this.#check(this.#signal);
     if (this.#isChunked) return yielded(rows.takeChunk(this.#chunkMemory));
     this.#rows = rows;
+    this.#source?.noteSingly(rows);
     return yielded(rows.takeRow());
   }
 

@@ -22,6 +22,9 @@ export const BYTES_PER_LOOK: number = 32 * 1024;
 /** A lookup among so many files takes as long as all those keys. */
 export const FILES_PER_LOOK = 256;
 
+/** Rows that are taken one by one pass no clock, and many scans gather theirs before the first are taken: so many end a turn. */
+const ROWS_PER_TURN = 2048;
+
 /** A call that waits. */
 class Waiting {
   readonly keys: number;
@@ -87,6 +90,7 @@ export class Turns {
   /** Resolves with the turn that lasts, once a call was made in it. */
   #turn: Promise<void> | undefined;
   #began = 0;
+  #rows = 0;
   #refreshed: Promise<void> | undefined;
   readonly #calls = new Queue(this.look);
   readonly #scans = new Queue(this.look);
@@ -135,6 +139,12 @@ export class Turns {
     if (bytes >= BYTES_PER_LOOK) this.#noteLong();
   }
 
+  /** Counts rows that a caller is about to take one by one. */
+  noteRows(rows: number): void {
+    this.#rows += rows;
+    if (this.#rows >= ROWS_PER_TURN) this.#keys = KEYS_PER_LOOK;
+  }
+
   /** Counts a block that was read from a file without a wait. */
   noteRead(): void {
     this.#noteLong();
@@ -151,7 +161,9 @@ export class Turns {
     this.#keys += Math.max(1, keys);
     if (this.#keys < KEYS_PER_LOOK) return undefined;
     // Whoever begins a turn gets on, whatever the clock says.
-    const isOver = this.#turn !== undefined && this.#clock.monotonic() - this.#began >= TURN_MS;
+    const isOver =
+      this.#turn !== undefined &&
+      (this.#rows >= ROWS_PER_TURN || this.#clock.monotonic() - this.#began >= TURN_MS);
     if (this.#turn === undefined) this.#begin();
     // Where one call waits, so do all that follow.
     this.#keys = isOver || this.#refreshed !== undefined ? KEYS_PER_LOOK : 0;
@@ -165,6 +177,7 @@ export class Turns {
 
   #begin(): void {
     this.#began = this.#clock.monotonic();
+    this.#rows = 0;
     this.#turn = this.#end();
     this.#onTurn();
   }

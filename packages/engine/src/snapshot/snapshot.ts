@@ -25,7 +25,6 @@ import type { Metrics } from '../metrics/metrics.ts';
 import { ObservedReader } from '../metrics/observed-reader.ts';
 import { Reader, type ReaderContext } from '../read/reader.ts';
 import type { ReadCheck, Scan } from '../read/scan.ts';
-import { Turns } from '../read/turns.ts';
 import { forgetDropped } from '../view/forget-dropped.ts';
 import { newestCommit, type StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -82,7 +81,6 @@ export class Snapshot {
     const takenAt = clock.now();
     const reader = new Reader({
       ...context.reader,
-      turns: new Turns(clock, () => undefined),
       // What had not expired when the snapshot was taken stays visible in it.
       clock: {
         now: () => takenAt,

@@ -112,7 +112,7 @@ async function runOnce<T>(
     conflicts.push(error);
     throw error;
   });
-  const transaction = new Transaction(view, now, reader, context.familyOf, context.check, options.signal);
+  const transaction = new Transaction({ ...context, view, time: now, reader, signal: options.signal });
   let value: T;
   try {
     value = await abortable(Promise.resolve(work(transaction)), options.signal);

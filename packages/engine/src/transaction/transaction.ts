@@ -5,12 +5,22 @@
  * - All reads see one cut across shards, and the transaction's own writes on top of it.
  * - Nothing of it is visible to others, or durable, before it commits.
  */
-import { ClorthoError, compareBytes, type KeyInterval, keySuccessor, throwIfAborted } from '@clortho/base';
+import {
+  type Clock,
+  ClorthoError,
+  compareBytes,
+  eachInSteps,
+  type KeyInterval,
+  keySuccessor,
+  throwIfAborted,
+} from '@clortho/base';
 import type { Bytes, CallOptions, KeyRange, Operation, OwnBytes, ScanRow } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { checkKeys, ownedKeyBytes } from '../input/bytes.ts';
+import { KeyList } from '../input/key-list.ts';
 import { checkNames } from '../input/known-options.ts';
 import { checkOrder, keyIntervalOf, ownedRange } from '../input/range.ts';
+import { Pace } from '../pace.ts';
 import type { FoundVersion } from '../read/point-reads.ts';
 import type { Reader } from '../read/reader.ts';
 import type { ReadCheck } from '../read/scan.ts';
@@ -35,6 +45,19 @@ export interface TransactionScanOptions extends TransactionReadOptions, KeyRange
   readonly limit?: number | undefined;
 }
 
+/** What one run of the work reads, and by what. */
+export interface Attempt {
+  readonly view: StoreView;
+  /** At which the clock of `reader` stands. */
+  readonly time: number;
+  readonly reader: Reader;
+  readonly clock: Clock;
+  readonly familyOf: (name: string | undefined) => Family;
+  readonly check: ReadCheck;
+  /** That of reads which have none of their own. */
+  readonly signal: AbortSignal | undefined;
+}
+
 /** The timestamp of a row that the transaction itself has written: it has none yet. */
 export const UNCOMMITTED: number = Number.POSITIVE_INFINITY;
 
@@ -50,6 +73,7 @@ const SPARE_ROWS = 3;
 export class Transaction {
   readonly #view: StoreView;
   readonly #reader: Reader;
+  readonly #clock: Clock;
   readonly #familyOf: (name: string | undefined) => Family;
   readonly #reads: ReadSet;
   readonly #writes: PendingWrites;
@@ -57,19 +81,13 @@ export class Transaction {
   readonly #signal: AbortSignal | undefined;
   #ended = false;
 
-  /** Made by {@link Store.transact}; reads `view` through `reader`, whose clock stands at `time`. `signal` is that of reads which have none of their own. */
-  constructor(
-    view: StoreView,
-    time: number,
-    reader: Reader,
-    familyOf: (name: string | undefined) => Family,
-    checkStore: ReadCheck,
-    signal: AbortSignal | undefined,
-  ) {
-    this.#checkStore = checkStore;
+  /** Made by {@link Store.transact}. */
+  constructor({ view, time, reader, clock, familyOf, check, signal }: Attempt) {
+    this.#checkStore = check;
     this.#signal = signal;
     this.#view = view;
     this.#reader = reader;
+    this.#clock = clock;
     this.#familyOf = familyOf;
     this.#reads = new ReadSet(view, time);
     this.#writes = new PendingWrites(familyOf);
@@ -98,17 +116,21 @@ export class Transaction {
     this.#check(options, 'transactionRead');
     const family = this.#familyOf(options.family);
     checkKeys(keys);
-    const own = Array.from(keys, (key) => ownedKeyBytes(key));
+    const own = [...new KeyList(keys)];
     // What the transaction writes from here on is not seen, however long the reads take.
     const effects = own.map((key) => this.#writes.effectOn(family, key));
     const asked = own.filter((_, place) => !isDecisive(effects[place] as Effect));
     const found = await this.#reader.manyIn(this.#view, family, asked, options.signal ?? this.#signal);
+    const values: (OwnBytes | undefined)[] = [];
     let next = 0;
-    return effects.map((effect, place) =>
-      isDecisive(effect)
-        ? valueAfter(family, effect, undefined)
-        : this.#valueOf(family, own[place] as Uint8Array, effect, found[next++]),
-    );
+    const conclude = (effect: Effect): unknown =>
+      values.push(
+        isDecisive(effect)
+          ? valueAfter(family, effect, undefined)
+          : this.#valueOf(family, own[values.length] as Uint8Array, effect, found[next++]),
+      );
+    await new Pace(this.#clock, 1).run(eachInSteps(effects, conclude));
+    return values;
   }
 
   /** Notes what the store has of a key, and returns what the transaction's own writes make of it. */

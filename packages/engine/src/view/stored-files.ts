@@ -80,9 +80,11 @@ const BUSY_READS = 32;
 /** See the module. */
 export class StoredFiles {
   readonly #context: StoredFilesContext;
-  /** Of which files it was told that they are gone, and that they came short: that may have been so on the way only. */
+  /** Of which files it was told that they are gone, and that they end before an offset; until they answer otherwise, for it may have been so on the way only. */
   readonly #toldGone = new Set<string>();
-  readonly #toldShort = new Set<string>();
+  readonly #toldShort = new Map<string, number>();
+  /** The offsets of the blocks that were found damaged, by file. */
+  readonly #damaged = new Map<string, Set<number>>();
   /** Files that are being removed from disk: who wants them meanwhile goes round it. */
   readonly #leaving = new Set<string>();
   /** Of those that may be damaged there: the next process is not to find them. */
@@ -219,24 +221,30 @@ export class StoredFiles {
     for (const file of files) {
       this.#toldGone.delete(file.id);
       this.#toldShort.delete(file.id);
+      this.#damaged.delete(file.id);
       this.#remove(file).catch(ignoreClosed);
     }
   }
 
-  /** Removes what is on disk of a file whose bytes were found damaged: they were so when they came. */
-  distrust(file: StoredFile): void {
-    const removal = this.#remove(file)
+  /**
+   * Removes what is on disk of a file whose bytes were found damaged: they were so when they came, and so may others be. A `block` that
+   * is damaged once more is so in the object, and goes alone: who keeps asking for it must not keep the rest from the disk.
+   */
+  distrust(file: StoredFile, block?: Extent): void {
+    const offsets = this.#damaged.get(file.id) ?? new Set<number>();
+    const isAgain = block !== undefined && offsets.has(block.offset);
+    if (block !== undefined) this.#damaged.set(file.id, offsets.add(block.offset));
+    const removal = this.#remove(file, isAgain ? block : undefined)
       .catch(ignoreClosed)
       .finally(() => this.#removals.delete(removal));
     this.#removals.add(removal);
   }
 
-  /** Tells of an object that the store needs: once that it is gone, and once that it is too short. */
-  tellLost(id: string, cause: unknown): void {
-    const told = cause instanceof VanishedFile ? this.#toldGone : this.#toldShort;
-    if (told.has(id)) return;
-    told.add(id);
-    this.#context.onEvent?.({ type: 'objectLost', object: objectKey(id), cause });
+  /** Tells, once, that an object which the store needs is gone. */
+  tellLost(lost: VanishedFile): void {
+    if (this.#toldGone.has(lost.file)) return;
+    this.#toldGone.add(lost.file);
+    this.#tell(lost.file, lost);
   }
 
   /** Writes what waits for the disk, for `msMax` milliseconds at most, and closes the cache on it. Nothing is fetched any more. */
@@ -254,11 +262,13 @@ export class StoredFiles {
     return this.#leaving.has(id) ? undefined : this.#context.disk;
   }
 
-  async #remove(file: StoredFile): Promise<void> {
+  async #remove(file: StoredFile, part?: Extent): Promise<void> {
     const disk = this.#diskFor(file);
     if (disk === undefined || file.content !== undefined) return;
     this.#leaving.add(file.id);
-    await disk.delete(this.#cached(file)).finally(() => this.#leaving.delete(file.id));
+    await disk
+      .delete(this.#cached(file), part && { offset: part.offset, length: part.bytes })
+      .finally(() => this.#leaving.delete(file.id));
   }
 
   async #readThrough(
@@ -295,7 +305,11 @@ export class StoredFiles {
     let cause: unknown;
     try {
       const bytes = await objects.get(objectKey(id), { offset, length, signal, lane, allocate });
-      if (bytes.length === length) return bytes;
+      if (bytes.length === length) return this.#answered(id, offset + length, bytes);
+      if (bytes.length > length) {
+        const facts = `object=${objectKey(id)} offset=${offset} length=${length} found=${bytes.length}`;
+        throw new ClorthoError('CLORTHO_CORRUPT', `the object store gave more than was asked for: ${facts}`);
+      }
     } catch (error) {
       if (isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw new VanishedFile(id, error);
       if (!isClorthoError(error, 'CLORTHO_INVALID')) throw error;
@@ -309,8 +323,21 @@ export class StoredFiles {
       `object is shorter than expected: object=${objectKey(id)} offset=${offset} length=${length}`,
       { cause },
     );
-    this.tellLost(id, short);
+    const toldEnd = this.#toldShort.get(id);
+    this.#toldShort.set(id, Math.max(toldEnd ?? 0, offset + length));
+    if (toldEnd === undefined) this.#tell(id, short);
     throw short;
+  }
+
+  /** Notes that an object is there, and reaches as far as `end`. */
+  #answered(id: string, end: number, bytes: Uint8Array): Uint8Array {
+    this.#toldGone.delete(id);
+    if (end >= (this.#toldShort.get(id) ?? 0)) this.#toldShort.delete(id);
+    return bytes;
+  }
+
+  #tell(id: string, cause: unknown): void {
+    this.#context.onEvent?.({ type: 'objectLost', object: objectKey(id), cause });
   }
 }
 

@@ -200,7 +200,7 @@ export class Tables implements Shareholder {
 
   /** Tells, once, of a file that is gone although it is live or pinned. */
   tellLost(lost: VanishedFile): void {
-    this.#context.files.tellLost(lost.file, lost);
+    this.#context.files.tellLost(lost);
   }
 
   /** Removes what is on disk of files that a merge found damaged. */
@@ -355,9 +355,9 @@ export class Tables implements Shareholder {
         written === undefined
           ? stored.read(offset, length, signal)
           : copyBytes(written.subarray(offset, offset + length)),
-      distrust: () => {
+      distrust: (block) => {
         written = undefined;
-        stored.distrust?.();
+        stored.distrust?.(block);
       },
     };
     const sst = await Sst.open(source, this.#options(file, number));
@@ -530,7 +530,7 @@ export class Tables implements Shareholder {
       },
       done: (bytes) => files.done(bytes),
       mayReadEarly: () => files.mayReadEarly,
-      distrust: () => files.distrust(file),
+      distrust: (block) => files.distrust(file, block),
     };
   }
 }

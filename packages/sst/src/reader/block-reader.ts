@@ -161,7 +161,7 @@ export class BlockReader {
       this.done(stored);
       return versions;
     } catch (error) {
-      this.#distrust();
+      this.#distrust(ordinal);
       throw error;
     }
   }
@@ -254,7 +254,7 @@ export class BlockReader {
     try {
       return this.#decoded(ordinal, bytes, bytesOffset, passing, memory);
     } catch (error) {
-      this.#distrust();
+      this.#distrust(ordinal);
       throw error;
     }
   }
@@ -273,9 +273,15 @@ export class BlockReader {
   }
 
   /** Whoever tries again reads again. */
-  #distrust(): void {
+  #distrust(ordinal: number): void {
     this.held.clear();
-    this.#source?.distrust?.();
+    const { index } = this.#tail;
+    let block: { offset: number; bytes: number } | undefined;
+    try {
+      block = { offset: index.offsetAt(ordinal), bytes: index.endAt(ordinal) - index.offsetAt(ordinal) };
+    } finally {
+      this.#source?.distrust?.(block); // Also if it is the index that is damaged.
+    }
   }
 
   #decoded(

@@ -14,8 +14,8 @@ export interface SstSource {
   peek?(offset: number, length: number): Uint8Array | undefined;
   /** Tells whether a read may be begun now that is not needed yet; by default it may. */
   mayReadEarly?(): boolean;
-  /** Told that bytes which it returned are damaged: a source that keeps copies forgets them, and reads again. */
-  distrust?(): void;
+  /** Told that bytes which it returned are damaged, with the place of the data block if they are one: a source that keeps copies forgets them, and reads again. */
+  distrust?(block?: { readonly offset: number; readonly bytes: number }): void;
   /** Told that nobody looks at the bytes of a read any more; only of those for `storedBlocks()` or for one row, and not of all. */
   done?(bytes: Uint8Array): void;
 }

@@ -288,6 +288,17 @@ export class SstCursor implements BlockCursor {
     return this.#arrive(ordinal, this.#wish);
   }
 
+  /** As {@link load}, at once, if `other` is in the block that this cursor waits for; else `undefined`, and it stays blocked. */
+  follow(other: SstCursor): Step | undefined {
+    const block = other.#block;
+    const ordinal = this.awaitedBlock;
+    if (block === undefined || other.#blocks !== this.#blocks || other.#ordinal !== ordinal) return undefined;
+    // A block in memory that is used again would change under this cursor.
+    if (this.#loads > 0 || other.#memory !== undefined) return undefined;
+    this.#enter(ordinal, block);
+    return this.#arrive(ordinal, this.#wish);
+  }
+
   /** Lets it hold and ask for so many bytes at most, half of them in one read, until the cursor is released: for one of many that are merged. With `within`, which is borrowed as long, it reads no more than a block ahead beyond those keys. */
   limitReadAhead(bytes: number, within?: KeyInterval): void {
     this.#ahead.bytesMax = bytes;
