@@ -1,9 +1,9 @@
 /** An object is sound where it lies, and has come damaged once: no call fails for that, here or in a later process that has the same disk. */
-import { systemClock } from '@clortho/base';
+import { ClorthoError, systemClock } from '@clortho/base';
 import type { ObjectStore } from '@clortho/object-store';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
-import { codeOf } from './support/answers.ts';
+import { codeOf, messageOf } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { type FileHook, hookedFiles, systemError } from './support/cache-files.ts';
 import { noise } from './support/noise.ts';
@@ -75,6 +75,79 @@ it('what a snapshot holds is fetched again by a collector, and for verifying', a
   scene.damage.times = 1;
   expect((await store.verify()).findings).toEqual([]);
   expect(scene.damage.times).toBe(0);
+});
+
+it('a block that stays damaged is fetched again by itself, and the rest of its file stays on disk', async () => {
+  const scene = await newScene();
+  scene.damage.times = Number.POSITIVE_INFINITY;
+  await using store = await scene.open({
+    cacheBytes: 0,
+    diskCache: { directory: await temporaryDirectory() },
+  });
+  const rows = Array.from({ length: ROWS / 10 }, (_, at) => 10 * at);
+  const readAll = async (): Promise<number[]> => {
+    const failed: number[] = [];
+    for (const row of rows) if ((await codeOf(() => store.get(keyOf(row)))) !== 'none') failed.push(row);
+    return failed;
+  };
+  const [damaged] = await readAll();
+  // It passes over a file while that is being removed.
+  const warm = async (): Promise<number> => {
+    const { bytes, missingBytes } = await store.warm();
+    expect(missingBytes).toBe(0);
+    return bytes;
+  };
+  await vi.waitFor(warm, { timeout: 10_000 });
+  expect(await codeOf(() => store.get(keyOf(damaged as number)))).toBe('CLORTHO_CORRUPT');
+  expect(await vi.waitFor(warm, { timeout: 10_000 })).toBeLessThan(500_000);
+  scene.damage.times = 0;
+  expect(await readAll()).toEqual([]);
+});
+
+describe('an object that answers wrongly', () => {
+  type Answer = (bytes: Uint8Array) => Uint8Array;
+  const gone: Answer = () => {
+    throw new ClorthoError('CLORTHO_NOT_FOUND', 'no such object');
+  };
+
+  async function answeringScene() {
+    const backends = newBackends();
+    const quiet: OpenOptions = { ...backends, compaction: 'manual', cacheBytes: 0 };
+    await using writer = await open('memory:', quiet);
+    await writer.write([0, 1].map((row) => ({ type: 'put', key: keyOf(row), value: noise(row, 100_000) })));
+    const scene = { answer: undefined as Answer | undefined, events: [] as string[] };
+    const objects: ObjectStore = {
+      ...hookedObjects(backends.objects, () => undefined),
+      get: (key, options) => backends.objects.get(key, options).then(scene.answer),
+    };
+    const store = await open('memory:', {
+      ...quiet,
+      objects,
+      onEvent: ({ type }) => scene.events.push(type),
+    });
+    onTestFinished(() => store.close());
+    await store.get(keyOf(0));
+    return Object.assign(scene, { store });
+  }
+
+  it.each<[string, Answer]>([
+    ['gone', gone],
+    ['short', (bytes) => bytes.subarray(1)],
+  ])('as if %s is told of once, and again after it has been whole', async (_, answer) => {
+    const scene = await answeringScene();
+    const codes: string[] = [];
+    for (scene.answer of [answer, answer, undefined, answer, answer])
+      codes.push(await codeOf(() => scene.store.scan({ gte: keyOf(1) }).next()));
+    expect(codes.map((code) => code === 'none')).toEqual([false, false, true, false, false]);
+    expect(scene.events).toEqual(['objectLost', 'objectLost']);
+  });
+
+  it('with too many bytes is not called short', async () => {
+    const scene = await answeringScene();
+    scene.answer = (bytes) => new Uint8Array(bytes.length + 1);
+    expect(await messageOf(() => scene.store.get(keyOf(1)))).toContain('more than was asked for');
+    expect(scene.events).toEqual([]);
+  });
 });
 
 describe('a page that came damaged and lies on disk', () => {

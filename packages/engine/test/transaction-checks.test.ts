@@ -2,7 +2,14 @@
 import { type Random, seededRandom } from '@clortho/base';
 import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type FamilyOptions, type OpenOptions, type Operation, open, type Store } from '../src/index.ts';
+import {
+  type FamilyOptions,
+  type OpenOptions,
+  type Operation,
+  open,
+  type Store,
+  type Transaction,
+} from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
 import { hookedObjects, hookedRegisters, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
@@ -98,6 +105,23 @@ describe('a range that was read', () => {
     });
     await clock.advanceUntil(transacting, 100);
     expect(seen).toEqual(counts);
+  });
+
+  it('of a log does not stand once its limit has removed rows', async () => {
+    const store = await opened({
+      time: 'external',
+      families: { [family]: { kind: 'log', log: { retainMs: 1000, windowMs: 100 } } },
+    });
+    await store.put('a', 'v', { family, timestamp: 1 });
+    const work = async (tx: Transaction): Promise<void> => {
+      expect(await rowsOf(tx.scan({ family, lt: 'b' }))).toEqual(['a=v']);
+      await store.put('z', 'v', { family, timestamp: 5_000_000 });
+      await store.compact();
+      tx.put('k', 'v');
+    };
+    expect(await codeOf(() => store.transact(work, { attempts: 1, timestamp: 6_000_000 }))).toBe(
+      'CLORTHO_CONFLICT',
+    );
   });
 
   const KEYS = 60;

@@ -90,6 +90,21 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 
+  it('many scans whose rows are taken one by one, which no clock sees', async () => {
+    const store = await newStore({ ...systemClock, monotonic: () => 0 });
+    const scans = () => Promise.all(Array.from({ length: 50 }, () => count(store.scan({ limit: 2000 }))));
+    expect(await turnsOf(scans)).toBeGreaterThan((50 * 2000) / 5000);
+    await store.close();
+  });
+
+  it('reads of many snapshots, as often as for those of one', async () => {
+    const store = await newStore({ ...systemClock, monotonic: () => 0 });
+    const snapshots = await Promise.all(Array.from({ length: 50 }, () => store.snapshot()));
+    const scans = () => Promise.all(snapshots.map((snapshot) => count(snapshot.scan({ limit: 2000 }))));
+    expect(await turnsOf(scans)).toBeGreaterThan((50 * 2000) / 5000);
+    await store.close();
+  });
+
   it('many scans at the same time, which do not all look at the clock in every turn', async () => {
     const clock = hastyClock();
     const store = await newStore(clock);

@@ -146,3 +146,18 @@ it('memory for blocks that is released twice serves one caller at a time', () =>
   workshop?.release();
   expect(BlockWorkshop.take()?.functions).not.toBe(BlockWorkshop.take()?.functions);
 });
+
+it('a cursor follows another one into the block that it waits for, and into no other', async () => {
+  const [sst, same] = await Promise.all([opened(), opened()]);
+  const leader = sst.cursor();
+  const [near, far, foreign] = [sst.cursor(), sst.cursor(), same.cursor()];
+  const steps = [leader.seek(keyOf(1)), near.seek(keyOf(2)), far.seek(keyOf(900)), foreign.seek(keyOf(2))];
+  expect([...steps, near.follow(leader)]).toEqual([BLOCKED, BLOCKED, BLOCKED, BLOCKED, undefined]);
+  await leader.load();
+  expect([near, far, foreign].map((cursor) => cursor.follow(leader))).toEqual([ROW, undefined, undefined]);
+  expect([await far.load(), decodeUtf8(rowAt(near).value), decodeUtf8(rowAt(far).value)]).toEqual([
+    ROW,
+    '2@1',
+    '900@1',
+  ]);
+});

@@ -386,6 +386,14 @@ describe('deleting', () => {
     }
   });
 
+  it('a range removes the pages that it lies in, and no others', async () => {
+    const { cache } = await opened(16);
+    await cache.put(object, 0, bytesOf(object, 0, object.bytes));
+    await cache.delete(object, { offset: 2 * PAGE - 1, length: 2 });
+    const found = await Promise.all([0, 1, 2, 3].map((page) => cache.get(object, page * PAGE, 10)));
+    expect(found.map((bytes) => bytes !== undefined)).toEqual([true, false, false, true]);
+  });
+
   it('reaches what is being fetched or written', async () => {
     const { cache } = await opened(16);
     const put = cache.put(object, 0, bytesOf(object, 0, object.bytes));

@@ -149,7 +149,7 @@ export class Lookups<T> {
       const { lookup } = this.#blocked.at(-back) as Running;
       if (lookup.block !== block || lookup.file !== file) return false;
     }
-    return block >= 0;
+    return true;
   }
 
   #newRunning(): Running {
