@@ -82,6 +82,7 @@ export interface StoreStats {
   readonly openFiles: Tables['openStats'];
   /** `undefined` without a cache on disk. */
   readonly diskCache: DiskCacheStats | undefined;
+  /** Of the backends since this handle was opened: with the requests of others that share them, as those of `memory:NAME` do. */
   readonly objects: Readonly<ObjectCounters>;
   readonly registers: Readonly<RegisterCounters>;
   readonly latencies: LatencyStats;

@@ -142,6 +142,17 @@ describe('an object that answers wrongly', () => {
     expect(scene.events).toEqual(['objectLost', 'objectLost']);
   });
 
+  it('at its end is told of once, however often its beginning is read', async () => {
+    const scene = await answeringScene();
+    for (let round = 0; round < 2; round += 1) {
+      scene.answer = (bytes) => bytes.subarray(1);
+      expect(await codeOf(() => scene.store.get(keyOf(1)))).toBe('CLORTHO_CORRUPT');
+      scene.answer = undefined;
+      await scene.store.get(keyOf(0));
+    }
+    expect(scene.events).toEqual(['objectLost']);
+  });
+
   it('with too many bytes is not called short', async () => {
     const scene = await answeringScene();
     scene.answer = (bytes) => new Uint8Array(bytes.length + 1);

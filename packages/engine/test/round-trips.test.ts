@@ -473,7 +473,8 @@ describe('many small files', () => {
     });
     await using store = await open('memory:', { ...options, objects });
     await expect(store.verify()).rejects.toThrow('refused');
-    expect(signals.map((signal) => signal?.aborted)).toEqual(Array(1 + 16).fill(true));
+    // The first has ended: it is the one that was refused.
+    expect(signals.slice(1).map((signal) => signal?.aborted)).toEqual(Array(16).fill(true));
   });
 });
 
