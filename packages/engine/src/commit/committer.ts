@@ -23,6 +23,7 @@ import { Pace } from '../pace.ts';
 import { backOff, lostRaces, RACES_AT_ONCE, RACES_MAX } from '../races.ts';
 import { Answers } from './answers.ts';
 import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';
+import { CatchUp } from './catch-up.ts';
 import { CommitQueue } from './commit-queue.ts';
 import type { EncodedRows } from './encode-rows.ts';
 import { type CommitRequest, isWaitedFor, notCommitted, type Pending, withoutAborted } from './pending.ts';
@@ -220,6 +221,7 @@ export class Committer {
     const { keeper, metrics } = this.#context;
     const token = mintToken(this.#random);
     let race = 0;
+    let catchUp: CatchUp | undefined;
     try {
       let uploads = await uploaded;
       for (; ; race += 1) {
@@ -228,7 +230,7 @@ export class Committer {
         for (const pending of left) pending.isSent = true;
         if (left.length < group.length) return await this.#commitRest(left, beganMs);
         uploads = await this.#uploader.fit(group, uploads, keeper.view);
-        const result = await this.#swapper.tryCommit(group, uploads, token);
+        const result = await this.#swapper.tryCommit(group, uploads, token, catchUp);
         if (result !== undefined) {
           for (const { batch } of group) batch.done();
           this.#answers.give(group, result);
@@ -238,7 +240,7 @@ export class Committer {
         if (race >= RACES_MAX) throw lostRaces('the commit');
         await backOff(this.#context.manifest, race);
         await keeper.refresh();
-        if (race >= RACES_AT_ONCE) await this.#swapper.catchUp(group, uploads);
+        if (race >= RACES_AT_ONCE) catchUp ??= new CatchUp();
       }
     } catch (error) {
       for (const pending of group) pending.reject(error);

@@ -4,7 +4,7 @@
  * Invariants:
  * - A condition that holds on a view decides only together with a swap on top of that view: its keys are written by
  *   the batch, so their shards take part.
- * - A condition fails by the newest state, never by an old view of it.
+ * - A condition fails by a state that the store has had since the call, never by an older view.
  */
 import { ClorthoError } from '@clortho/base';
 import type { Expectation } from '../input/batch.ts';
@@ -31,11 +31,13 @@ export function conditionOf(
   signal: AbortSignal | undefined,
 ): Condition | undefined {
   if (expectations.length === 0) return undefined;
+  // Conditions are asked one after the other: one refresh serves all that wait.
+  const refreshed = keeper.refreshLater();
   return async (view, timestamp) => {
     const reader = readerAt(timestamp);
     if ((await findBroken(expectations, reader, view, signal)) === undefined) return;
     // If the condition holds by now, the swap on top of `view` is lost, and the condition is asked again.
-    const broken = await findBroken(expectations, reader, await keeper.refresh(), signal);
+    const broken = await findBroken(expectations, reader, await refreshed(), signal);
     if (broken === undefined) return;
     const { family, expected, found } = broken;
     const facts = `family=${family} found=${found ?? 'absent'} expected=${expected ?? 'absent'}`;

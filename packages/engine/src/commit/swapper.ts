@@ -23,6 +23,7 @@ import type { KnownRows } from '../read/known-rows.ts';
 import { newestCommit, type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
+import type { CatchUp } from './catch-up.ts';
 import type { Condition } from './condition.ts';
 import type { HeadRoom } from './head-room.ts';
 import { notCommitted, type Pending } from './pending.ts';
@@ -37,11 +38,6 @@ export interface SwapperContext {
   readonly known: KnownRows;
   readonly heads: HeadRoom;
 }
-
-/** A condition that is asked in less has waited for nothing; … */
-const CAUGHT_UP_MS = 1;
-/** … one that takes more than this part of the time before will not get much faster. */
-const FASTER = 3 / 4;
 
 /** See the module. One attempt at a time. */
 export class Swapper {
@@ -68,24 +64,30 @@ export class Swapper {
     return this.#committedBytes;
   }
 
-  /** Returns what the group gets, or `undefined` if another change came first. */
+  /** Returns what the group gets, or `undefined` if another change came first. With `catchUp`, its condition may be asked on several views. */
   async tryCommit(
     group: readonly Pending[],
     uploads: readonly Upload[],
     token: string,
+    catchUp: CatchUp | undefined,
   ): Promise<WriteResult | undefined> {
-    const { keeper } = this.#context;
-    const { view } = keeper;
-    const { condition } = group[0] as Pending;
-    const shards = shardsOf(group[0] as Pending, uploads, view);
+    const { keeper, manifest } = this.#context;
+    let { view } = keeper;
+    const { condition, reads } = group[0] as Pending;
+    const shards = new Set([...uploads.map(({ file }) => file.place.shard), ...(reads?.(view) ?? [])]);
     // A batch of range deletes over nothing changes nothing: it happens at the last commit.
     const isEmpty = uploads.length === 0;
     if (condition === undefined) {
       if (isEmpty) return resultOf(newestCommit(view), {});
       return keeper.inTurn(shards, () => this.#swap(group, uploads, token, keeper.view, undefined));
     }
-    const decided = await this.#decide(group[0] as Pending, condition, shards, view);
-    if (decided === undefined) return undefined;
+    let decided: number | undefined;
+    for (; ; view = await keeper.refresh()) {
+      const beganMs = manifest.clock.monotonic();
+      decided = await this.#decide(group[0] as Pending, condition, shards, view);
+      if (decided === undefined) return undefined;
+      if (catchUp?.goesOn(manifest.clock.monotonic() - beganMs) !== true) break;
+    }
     if (isEmpty) return resultOf(newestCommit(view), {});
     return keeper.inTurn(shards, async () => {
       const newest = keeper.view;
@@ -95,25 +97,6 @@ export class Swapper {
       const again = await this.#decide(group[0] as Pending, condition, shards, newest);
       return again === undefined ? undefined : this.#swap(group, uploads, token, newest, again);
     });
-  }
-
-  /**
-   * Asks the condition of a group, if it has one, on ever newer views for as long as that gets faster. An attempt needs its shards to stand still
-   * while it asks, and after a pause there is more to read than any gap between the commits of others allows.
-   */
-  async catchUp(group: readonly Pending[], uploads: readonly Upload[]): Promise<void> {
-    const { keeper, manifest } = this.#context;
-    const pending = group[0] as Pending;
-    if (pending.condition === undefined) return;
-    for (let lastMs = Number.POSITIVE_INFINITY; ; ) {
-      const { view } = keeper;
-      const beganMs = manifest.clock.monotonic();
-      await this.#decide(pending, pending.condition, shardsOf(pending, uploads, view), view);
-      const tookMs = manifest.clock.monotonic() - beganMs;
-      if (tookMs < CAUGHT_UP_MS || tookMs > FASTER * lastMs) return;
-      lastMs = tookMs;
-      await keeper.refresh();
-    }
   }
 
   /** Returns a timestamp at which a condition holds on `view`; `undefined` if one of the shards is not there any more. */
@@ -217,11 +200,6 @@ export class Swapper {
       `the timestamp is not above what was committed or read: timestamp=${named} settled=${settled}`,
     );
   }
-}
-
-/** Returns the shards that take part in the swap of a group, of which `pending` is the first. */
-function shardsOf({ reads }: Pending, uploads: readonly Upload[], view: StoreView): Set<number> {
-  return new Set([...uploads.map(({ file }) => file.place.shard), ...(reads?.(view) ?? [])]);
 }
 
 function stateAt(view: StoreView, shard: number): ShardState {

@@ -61,6 +61,7 @@ export interface GcContext {
 const GRACE_MS = 60 * 60 * 1000;
 /** The checkpoints of so many shards of a pin are read at the same time. */
 const SHARDS_AT_ONCE = 8;
+const PINS_AT_ONCE = 8;
 
 /** How often a pass looks whether everything is still held. */
 const HELD_LOOKS_MAX = 40;
@@ -186,10 +187,11 @@ export class GarbageCollector {
   /** Reads the pins, and what they hold where `pinned` does not tell. */
   async #readHeld(pinned: PinnedKeys): Promise<Held> {
     const read = await this.#context.held.read();
-    for (const { id } of read.pins) {
-      const keys = pinned.get(id) ?? (await this.#keysOfPin(id));
-      if (keys !== undefined) pinned.set(id, keys);
-    }
+    const unknown = read.pins.map(({ id }) => id).filter((id) => !pinned.has(id));
+    await overlapping(unknown.length, PINS_AT_ONCE, async (at) => {
+      const keys = await this.#keysOfPin(unknown[at] as string);
+      if (keys !== undefined) pinned.set(unknown[at] as string, keys);
+    });
     return read;
   }
 

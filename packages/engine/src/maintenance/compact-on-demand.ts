@@ -1,6 +1,6 @@
 /** `compact()`: what was committed before the call goes to its final place, beside what the background does. */
 import { abortable, throwIfAborted } from '@clortho/base';
-import { inputsOf } from '@clortho/compaction';
+import { inputsOf, NOTHING } from '@clortho/compaction';
 import type { FileEntry, ShardState } from '@clortho/manifest';
 import { startsOverFor } from '../view/restarts.ts';
 import { stateOfShard } from '../view/store-view.ts';
@@ -10,7 +10,9 @@ import { allOf, type Look } from './look.ts';
 import type { Place } from './place.ts';
 import { manualStrategyOf } from './strategies.ts';
 
-type Context = Pick<JobsContext, 'manifest' | 'keeper' | 'catalog' | 'tuning'>;
+interface Context extends Pick<JobsContext, 'manifest' | 'keeper' | 'catalog' | 'tuning'> {
+  readonly isBesideBackground: boolean;
+}
 
 /** Compacts all places, one after the other. Throws the first error of a job, or `CLORTHO_ABORTED`. */
 export async function compactOnDemand(context: Context, jobs: Jobs, signal: AbortSignal): Promise<void> {
@@ -68,7 +70,9 @@ async function compactPlace(context: Context, jobs: Jobs, place: Place, signal: 
     await jobs.retain(place, true);
     while (failures.length === 0) {
       throwIfAborted(signal);
-      const outcome = await jobs.next(look);
+      // Large work in all places would keep small merges waiting, and writers with them.
+      const leavesLast = context.isBesideBackground && jobs.running.some((job) => own.has(job));
+      const outcome = await jobs.next(leavesLast ? { ...look, lastStrategy: () => NOTHING } : look);
       const running = jobs.runningIn(place);
       if (typeof outcome === 'object') own.add(outcome);
       else if (outcome === 'nothing due' || outcome === 'held back') break;

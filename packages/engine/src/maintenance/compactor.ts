@@ -23,6 +23,7 @@ export class Compactor {
   readonly #stop = new AbortController();
   readonly #jobs: Jobs;
   readonly #background: BackgroundCompaction;
+  #isStarted = false;
   #manual: Promise<unknown> = Promise.resolve();
 
   /** Creates an idle compactor. */
@@ -38,6 +39,7 @@ export class Compactor {
 
   /** Begins to compact in the background. */
   start(): void {
+    this.#isStarted = true;
     this.#background.start();
   }
 
@@ -67,7 +69,9 @@ export class Compactor {
   async compactAll(signal?: AbortSignal): Promise<CompactResult> {
     const before = this.#jobs.counts;
     const turn = this.#manual.then(() =>
-      withEither(this.#stop.signal, signal, (until) => compactOnDemand(this.#context, this.#jobs, until)),
+      withEither(this.#stop.signal, signal, (until) =>
+        compactOnDemand({ ...this.#context, isBesideBackground: this.#isStarted }, this.#jobs, until),
+      ),
     );
     this.#manual = turn.catch(() => undefined);
     // A swap that was sent cannot be given up; the next call, and closing, wait for it.

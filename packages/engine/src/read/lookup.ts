@@ -102,9 +102,9 @@ export class Lookup {
     return this.#cursor?.awaitedBlock ?? -1;
   }
 
-  /** Whether a block is all that it wants now: with an operand, its load would begin others. */
+  /** Whether one block is all that it wants now: with an operand, its load would begin others. */
   get mayFollow(): boolean {
-    return this.#cursor !== undefined && this.#group.length === 0;
+    return this.#cursor?.awaitsTwo === false && this.#group.length === 0;
   }
 
   /** How many versions it has come to. */

@@ -24,8 +24,6 @@ export const GETS_IN_FLIGHT_MAX = 64;
 const KEYS_PER_LOAD = 32;
 /** So many lookups wait at a time. */
 const BLOCKED_MAX = 1000;
-/** To wait for a read from a folder takes as long as so many lookups that wait. */
-const CROWD_KEYS = 8;
 /** Sorting pays once this part of the loads are repeated ones. */
 const REPEATED_FRACTION = 1 / 16;
 
@@ -137,19 +135,7 @@ export class Lookups<T> {
     running.place = place;
     running.lookup.start(target, key);
     const pause = this.#goOn(running);
-    const isDue = this.#blocked.length >= BLOCKED_MAX || this.#isCrowded(target);
-    return isDue ? Promise.resolve(pause).then(() => this.#finish()) : pause;
-  }
-
-  /** Tells whether the last few all wait for one block of this machine: so will the next, and to find it in memory takes a third as long as to wait. */
-  #isCrowded({ tables }: LookupTarget): boolean {
-    if (!tables.isLocal || this.#repeats > 0 || this.#blocked.length < CROWD_KEYS) return false;
-    const { file, block } = (this.#blocked.at(-1) as Running).lookup;
-    for (let back = 2; back <= CROWD_KEYS; back += 1) {
-      const { lookup } = this.#blocked.at(-back) as Running;
-      if (lookup.block !== block || lookup.file !== file) return false;
-    }
-    return true;
+    return this.#blocked.length < BLOCKED_MAX ? pause : Promise.resolve(pause).then(() => this.#finish());
   }
 
   #newRunning(): Running {

@@ -282,7 +282,8 @@ export class RangeScan {
         this.#load();
         return BLOCKED;
       }
-      for (let turn = turns.look(); turn !== undefined && !signal?.aborted; turn = turns.look()) await turn;
+      const turn = turns.queueScan();
+      if (turn !== undefined) await abortable(turn, signal);
       throwIfAborted(signal);
     }
     return undefined;

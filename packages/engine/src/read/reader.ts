@@ -96,6 +96,8 @@ export function readerAt(context: ReaderContext, timestamp: number): Reader {
 /** The options of a read that has none. */
 export const NO_OPTIONS: ReadOptions = Object.freeze({});
 
+/** To hand out a version of a history takes as long as so many rows of a scan. */
+const ROWS_PER_VERSION = 8;
 /** More keys of one `getMany` are looked up with pauses for the rest of the process. */
 const KEYS_AT_ONCE_MAX = 1000;
 /** So are fewer that take long, which shows after so many: in files that were just written, each may have a block to decode. */
@@ -245,17 +247,21 @@ export class Reader {
     const key = keyBytes(given);
     for (const name of ['from', 'to'] as const)
       refuseMilliseconds(options[name], name, this.#context.time, this.#context.clock);
-    const turn = this.#context.turns.wait(1);
+    const { turns } = this.#context;
+    const turn = turns.wait(KEYS_PER_LOOK);
     if (turn !== undefined) await abortable(turn, options.signal);
     let view = await this.#viewFor(options);
     const family = this.#context.family(options.family);
     let below = NEVER;
+    let listed = 0;
     for (const restarts: string[] = []; ; ) {
       const state = stateOf(view, key);
       try {
         for await (const entry of this.#historyIn(state, family, key, options, below)) {
-          const others = this.#context.turns.goOn(1);
+          listed += 1;
+          const others = listed % KEYS_PER_LOOK === 0 ? turns.queueScan() : undefined;
           if (others !== undefined) await abortable(others, options.signal);
+          turns.noteRows(ROWS_PER_VERSION);
           check(options.signal);
           below = entry.timestamp;
           restarts.length = 0;

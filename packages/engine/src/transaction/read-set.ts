@@ -39,6 +39,8 @@ import { RowDigest } from './row-digest.ts';
 
 /** So many shards of a range are looked into at a time. */
 const SHARDS_AT_ONCE = 8;
+/** Longer ranges are read again one after the other: they read ahead by themselves, and the first conflict saves the rest. */
+const SHORT_ROWS_MAX = 256;
 
 interface PointRead {
   readonly family: Family;
@@ -169,12 +171,16 @@ export class ReadSet {
       if (version !== timestamp)
         throw conflict(`a key that was read: ${timestamp ?? 'absent'} is ${version ?? 'absent'}`);
     });
+    const long: RangeRead[] = [];
     await overlapping(this.#ranges.length, GETS_IN_FLIGHT_MAX, async (index) => {
       const range = this.#ranges[index] as RangeRead;
-      if (await this.#isDoubtful(range, newest, edits, validation))
-        await validateRange(range, newest, validation);
+      if (await this.#isDoubtful(range, newest, edits, validation)) {
+        if (range.digest.rows > SHORT_ROWS_MAX) long.push(range);
+        else await validateRange(range, newest, validation);
+      }
       await pace.step();
     });
+    for (const range of long) await validateRange(range, newest, validation);
     this.#view = newest;
     this.#time = Math.max(this.#time, time);
   }

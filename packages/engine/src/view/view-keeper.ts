@@ -63,6 +63,9 @@ export class ViewKeeper {
   readonly #oldHeads: OldHeads;
   #view: StoreView;
   #readAtMs: number;
+  /** How many reads of the heads have begun, and which is the last that the view has. */
+  #readsBegun = 0;
+  #lastRead = 0;
   #lostAtMs = Number.NEGATIVE_INFINITY;
   #wentBack: WentBack | undefined;
   /** Never two at a time: the older one could end last. */
@@ -163,6 +166,12 @@ export class ViewKeeper {
     return this.#refreshes.ask(undefined, signal);
   }
 
+  /** Returns a {@link refresh} for later, as of now: any that begins from here on serves it. */
+  refreshLater(): () => StoreView | Promise<StoreView> {
+    const begun = this.#readsBegun;
+    return () => (this.#lastRead > begun ? this.#view : this.refresh());
+  }
+
   /**
    * Returns a view that contains the commit of the token, or everything committed before the call.
    *
@@ -180,12 +189,14 @@ export class ViewKeeper {
     if (this.#wentBack !== undefined) throw this.#wentBack;
     const beganMs = this.#context.clock.monotonic();
     const beganMicros = this.#context.clock.now();
+    const number = ++this.#readsBegun;
     const newest = await readNewest(this.#context, this.#store, this.#view).catch((error: unknown) => {
       if (error instanceof WentBack) this.#wentBack = error;
       throw error;
     });
     if (this.ownCommit.isIn(newest)) await this.ownCommit.letPass(this.#context.clock);
     this.#readAtMs = beganMs;
+    this.#lastRead = number;
     this.#oldHeads.noteRefresh(beganMicros);
     // Only refreshes move the map, and one at a time: this map is the newer one.
     this.#replace(joinStates(newest, this.#view.shards));

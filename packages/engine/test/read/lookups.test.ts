@@ -26,14 +26,8 @@ it.each([false, true])('miss it once together; it lies on this machine: %s', asy
   expect((await store.stats()).blockCache.misses).toBeLessThanOrEqual(blocks);
 });
 
-it('mostly find it in memory, if it lies on this machine', async () => {
-  const [store] = await newScene(true);
-  await store.getMany(keys.slice(0, 1000));
-  expect((await store.stats()).blockCache.hits).toBeGreaterThan(800);
-});
-
 it.each([false, true])('share its load without a cache; it lies on this machine: %s', async (isLocal) => {
   const [store, blocks] = await newScene(isLocal, { cacheBytes: 0 });
   expect((await store.getMany(keys)).map(text)).toEqual(keys);
-  expect((await store.stats()).blockCache.loads).toBeLessThanOrEqual(blocks + 4);
+  expect((await store.stats()).blockCache.loads).toBeLessThanOrEqual(blocks);
 });

@@ -154,6 +154,15 @@ export class SstCursor implements BlockCursor {
     return this.#waiting ? this.#wishOrdinal : -1;
   }
 
+  /** Whether it is blocked on a seek of a key that begins the next block: its load brings both. Throws as a move does. */
+  get awaitsTwo(): boolean {
+    return (
+      this.#waiting &&
+      this.#wish === LOWER_BOUND &&
+      this.#index.isFollowedBy(this.#wishOrdinal, this.#wishKey)
+    );
+  }
+
   /** Whether it is blocked on what it has asked for early. */
   get awaitsAsked(): boolean {
     return this.#waiting && this.#ahead.isAskedFor(this.#wishOrdinal);
@@ -584,8 +593,7 @@ export class SstCursor implements BlockCursor {
       (this.#wish === FIRST || this.#wish === LAST) && direction * (ordinal - this.#ordinal) > 0;
     const from = movesOn ? this.#ordinal : undefined;
     const isWanted = (next: number): boolean => this.#isWanted(next);
-    const needsNext =
-      this.#wish === LOWER_BOUND && this.#index.isFollowedBy(ordinal, this.#wishKey) && isWanted(ordinal + 1);
+    const needsNext = this.awaitsTwo && isWanted(ordinal + 1);
     return this.#ahead.load(ordinal, direction, from, needsNext, isWanted, signal);
   }
 }
