@@ -5,7 +5,7 @@ import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { open, type Store, type Tuning } from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
-import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
+import { hookedObjects, hookedRegisters, newBackends, newGate, objectKeys } from './support/backends.ts';
 
 const tuning: Tuning = { threads: 0, deltaRuns: 3, runsSoft: 8, runsHard: 16 };
 const LOG_WINDOW_MS = 10_000;
@@ -304,6 +304,47 @@ describe('writes to a place where compaction has fallen behind', () => {
     }
     gate.open();
     await compacting;
+    await store.close();
+  });
+
+  it('go on beside a compaction on demand that has more large parts than jobs may run', async () => {
+    const [clock, backends, gate] = [virtualClock(), newBackends(), newGate()];
+    const own = { ...tuning, fileBytes: 100_000, partBytes: 200_000, headFileBytes: 4096 };
+    await using loader = await open('memory:', {
+      ...backends,
+      clock,
+      tuning: own,
+      families: { other: {} },
+      compaction: 'manual',
+    });
+    const rows = (step: number) =>
+      Array.from({ length: 2000 / step }, (_, at) => ({
+        type: 'put' as const,
+        key: `${10_000 + at * step}`,
+        value: randomBytes(1000),
+      }));
+    await clock.advanceUntil(
+      loader
+        .write(rows(1))
+        .then(() => loader.compact())
+        .then(() => loader.write(rows(100))),
+      1000,
+    );
+    const large = new Set(await objectKeys(backends.objects, 'sst/'));
+    const objects = hookedObjects(
+      backends.objects,
+      (call, key) => call === 'get' && large.has(key) && gate.wait(),
+    );
+    const store = await open('memory:', { ...backends, objects, clock, tuning: own, refreshMs: 1e9 });
+    const compacting = store.compact();
+    while (!(await isDoneWithin(clock, gate.reached, 100)));
+    for (let index = 0; index < 40; index += 1)
+      expect(await isDoneWithin(clock, store.put(`${index}`, 'v', { family: 'other' }), 200)).toBe(true);
+    gate.open();
+    while (!(await isDoneWithin(clock, compacting, 100)));
+    expect(
+      (await store.stats()).shards[0]?.families.find(({ family }) => family === 'default')?.delta.runs ?? 0,
+    ).toBe(0);
     await store.close();
   });
 

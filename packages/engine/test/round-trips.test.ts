@@ -520,3 +520,18 @@ it('gc reads what a snapshot holds of several shards together', async () => {
   await store.gc();
   expect(atOnce).toBeGreaterThanOrEqual(4);
 });
+
+it('a pass of collection reads what many snapshots hold together', async () => {
+  const backends = newBackends();
+  let [underWay, most] = [0, 0];
+  const objects = hookedObjects(backends.objects, async (call, key) => {
+    if (call !== 'get' || !key.startsWith('pin/')) return;
+    most = Math.max(most, ++underWay);
+    await new Promise(setImmediate);
+    underWay -= 1;
+  });
+  await using store = await open('memory:', { ...backends, objects, compaction: 'manual' });
+  await Promise.all(Array.from({ length: 20 }, () => store.snapshot()));
+  await store.gc();
+  expect(most).toBe(8);
+});

@@ -11,7 +11,7 @@ import {
   type Transaction,
 } from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
-import { hookedObjects, hookedRegisters, newBackends } from './support/backends.ts';
+import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 import { inRounds, sumOf } from './support/rounds.ts';
 
@@ -86,6 +86,20 @@ describe('a range that was read', () => {
     });
     expect(sumOf(rounds)).toBeGreaterThanOrEqual(50);
     expect(rounds.length).toBeLessThan(20);
+  });
+
+  it('that is long is not read again after another has been found changed', async () => {
+    const { store, other } = await newScene();
+    let bytesBefore = 0;
+    const work = async (tx: Transaction): Promise<void> => {
+      for (let first = 0; first < ROWS; first += 400)
+        await rowsOf(tx.scan({ family, gte: keyOf(first), lt: keyOf(first + 400) }));
+      await other.write([0, 1, 2, 3, 4].map((at) => ({ type: 'del', family, key: keyOf(400 * at + 399) })));
+      tx.put('k', 'v');
+      bytesBefore = (await store.stats()).objects.bytesGot;
+    };
+    expect(await codeOf(() => store.transact(work, { attempts: 1 }))).toBe('CLORTHO_CONFLICT');
+    expect((await store.stats()).objects.bytesGot - bytesBefore).toBeLessThan((ROWS * 100) / 3);
   });
 
   it.each([
@@ -219,6 +233,34 @@ describe('a put with a condition', () => {
       await store.close();
     };
     expect(await clock.advanceUntil(Promise.all([writing(), putting()]), 10_000)).toBe(true);
+  });
+
+  it('that is refused shares its look at the heads with those that wait', async () => {
+    const store = await opened({});
+    await store.put('k', 'v');
+    const before = (await store.stats()).registers.reads;
+    const puts = Array.from({ length: 50 }, () => codeOf(() => store.put('k', 'w', { ifAbsent: true })));
+    expect(new Set(await Promise.all(puts))).toEqual(new Set(['CLORTHO_CONFLICT']));
+    expect((await store.stats()).registers.reads - before).toBe(1);
+  });
+
+  it('is not refused by a look at the heads that began before the call', async () => {
+    const [backends, gate] = [newBackends(), newGate()];
+    const other = await opened(backends);
+    await other.put('k', 'v');
+    let isSlow = false;
+    const registers = hookedRegisters(
+      backends.registers,
+      (_, __, when) => isSlow && when === 'after' && gate.wait(),
+    );
+    const store = await opened({ ...backends, registers });
+    isSlow = true;
+    const first = codeOf(() => store.put('k', 'first', { ifAbsent: true }));
+    await gate.reached;
+    await other.del('k');
+    const second = codeOf(() => store.put('k', 'second', { ifAbsent: true }));
+    gate.open();
+    expect(await Promise.all([first, second])).toEqual(['CLORTHO_CONFLICT', 'none']);
   });
 
   it('that never finds a gap is not told that the condition failed', async () => {

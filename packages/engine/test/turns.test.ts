@@ -130,6 +130,20 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 
+  it.each<[string, (store: Store) => Promise<unknown>, number]>([
+    ['a history', (store) => count(store.history('often')), 40],
+    ['a pruned scan', (store) => count(store.scan({ limit: 10, prune })), 10],
+  ])('%s, which gets on beside a call that takes all of every turn', async (_, read, turnsMax) => {
+    const store = await newStore(hastyClock());
+    for (let version = 0; version < 200; version += 1) await store.put('often', `${version}`);
+    await store.compact();
+    await count(store.scan());
+    const busy = store.getMany(Array.from({ length: 100_000 }, () => keyOf(7)));
+    expect(await turnsOf(() => read(store))).toBeLessThan(turnsMax);
+    await busy;
+    await store.close();
+  });
+
   it('many gets at the same time, which go on in their order, a few in each turn', async () => {
     const store = await newStore(hastyClock());
     const counter = countTurns();

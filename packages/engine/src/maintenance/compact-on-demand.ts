@@ -79,7 +79,9 @@ async function compactPlace(context: Context, jobs: Jobs, place: Place, signal: 
       else if (outcome === 'all held') await context.manifest.clock.sleep(HELD_MS, signal);
       else if (running.length > 0) {
         // The background may merge what came later for as long as somebody writes.
-        if (!running.some((job) => own.has(job)) && !isAwaited(running)) break;
+        const hasOwn = running.some((job) => own.has(job));
+        if (!hasOwn && leavesLast) continue; // It has not looked.
+        if (!hasOwn && !isAwaited(running)) break;
         await abortable(jobs.change(), signal);
       }
     }

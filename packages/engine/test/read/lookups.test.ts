@@ -29,5 +29,6 @@ it.each([false, true])('miss it once together; it lies on this machine: %s', asy
 it.each([false, true])('share its load without a cache; it lies on this machine: %s', async (isLocal) => {
   const [store, blocks] = await newScene(isLocal, { cacheBytes: 0 });
   expect((await store.getMany(keys)).map(text)).toEqual(keys);
-  expect((await store.stats()).blockCache.loads).toBeLessThanOrEqual(blocks);
+  // A thousand wait at a time: one block has keys of both.
+  expect((await store.stats()).blockCache.loads).toBeLessThanOrEqual(blocks + 1);
 });
