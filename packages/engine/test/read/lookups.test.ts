@@ -32,3 +32,18 @@ it.each([false, true])('share its load without a cache; it lies on this machine:
   // A thousand wait at a time: one block has keys of both.
   expect((await store.stats()).blockCache.loads).toBeLessThanOrEqual(blocks + 1);
 });
+
+it('take one request also where the second may be in the next block', async () => {
+  const backends = newBackends();
+  await using writer = await open('memory:', { ...quiet, ...backends });
+  // A block with newer rows may have a newer version of the key that begins the next one.
+  const some = keys.slice(0, 60);
+  for (const key of some.toReversed()) await writer.put(key, key.repeat(30));
+  await writer.compact();
+  const objects = hookedObjects(backends.objects, () => undefined);
+  await using store = await open('memory:', { ...quiet, ...backends, objects, cacheBytes: 0 });
+  await store.get(some[0] as string);
+  const before = (await store.stats()).objects.gets;
+  for (let at = 1; at < some.length; at += 1) await store.getMany(some.slice(at - 1, at + 1));
+  expect((await store.stats()).objects.gets - before).toBe(some.length - 1);
+});
