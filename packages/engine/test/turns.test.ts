@@ -90,18 +90,29 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 
-  it('many scans whose rows are taken one by one, which no clock sees', async () => {
-    const store = await newStore({ ...systemClock, monotonic: () => 0 });
-    const scans = () => Promise.all(Array.from({ length: 50 }, () => count(store.scan({ limit: 2000 }))));
-    expect(await turnsOf(scans)).toBeGreaterThan((50 * 2000) / 5000);
-    await store.close();
-  });
+  it.each(['the store', 'a snapshot each'])(
+    'many scans of %s, whose rows take their time only after they are gathered',
+    async (of) => {
+      let now = 0;
+      const store = await newStore({ ...systemClock, monotonic: () => now });
+      const readers = await Promise.all(
+        Array.from({ length: 50 }, async () => (of === 'the store' ? store : store.snapshot())),
+      );
+      const take = async (reader: Pick<Store, 'scan'>): Promise<void> => {
+        for await (const _ of reader.scan({ limit: 4000 })) now += 0.001;
+      };
+      expect(await turnsOf(() => Promise.all(readers.map(take)))).toBeGreaterThan((50 * 4000) / 5000);
+      await store.close();
+    },
+  );
 
-  it('reads of many snapshots, as often as for those of one', async () => {
+  it('gets, which have all of a turn however many rows scans have taken in it', async () => {
     const store = await newStore({ ...systemClock, monotonic: () => 0 });
-    const snapshots = await Promise.all(Array.from({ length: 50 }, () => store.snapshot()));
-    const scans = () => Promise.all(snapshots.map((snapshot) => count(snapshot.scan({ limit: 2000 }))));
-    expect(await turnsOf(scans)).toBeGreaterThan((50 * 2000) / 5000);
+    const work = async (): Promise<void> => {
+      await count(store.scan());
+      for (let row = 0; row < 100; row += 1) await store.get(keyOf(row));
+    };
+    expect(await turnsOf(work)).toBe(0);
     await store.close();
   });
 

@@ -224,13 +224,14 @@ export class Committer {
     let catchUp: CatchUp | undefined;
     try {
       let uploads = await uploaded;
-      for (; ; race += 1) {
+      for (; ; await keeper.refresh()) {
         const left = withoutAborted(group);
         if (left.length === 0) return;
         for (const pending of left) pending.isSent = true;
         if (left.length < group.length) return await this.#commitRest(left, beganMs);
         uploads = await this.#uploader.fit(group, uploads, keeper.view);
         const result = await this.#swapper.tryCommit(group, uploads, token, catchUp);
+        if (result === 'behind') continue;
         if (result !== undefined) {
           for (const { batch } of group) batch.done();
           this.#answers.give(group, result);
@@ -239,8 +240,8 @@ export class Committer {
         }
         if (race >= RACES_MAX) throw lostRaces('the commit');
         await backOff(this.#context.manifest, race);
-        await keeper.refresh();
         if (race >= RACES_AT_ONCE) catchUp ??= new CatchUp();
+        race += 1;
       }
     } catch (error) {
       for (const pending of group) pending.reject(error);

@@ -64,15 +64,15 @@ export class Swapper {
     return this.#committedBytes;
   }
 
-  /** Returns what the group gets, or `undefined` if another change came first. With `catchUp`, its condition may be asked on several views. */
+  /** Returns what the group gets, `undefined` if another change came first, or `behind` if `catchUp` wants its condition asked on a newer view. */
   async tryCommit(
     group: readonly Pending[],
     uploads: readonly Upload[],
     token: string,
     catchUp: CatchUp | undefined,
-  ): Promise<WriteResult | undefined> {
+  ): Promise<WriteResult | undefined | 'behind'> {
     const { keeper, manifest } = this.#context;
-    let { view } = keeper;
+    const { view } = keeper;
     const { condition, reads } = group[0] as Pending;
     const shards = new Set([...uploads.map(({ file }) => file.place.shard), ...(reads?.(view) ?? [])]);
     // A batch of range deletes over nothing changes nothing: it happens at the last commit.
@@ -81,13 +81,10 @@ export class Swapper {
       if (isEmpty) return resultOf(newestCommit(view), {});
       return keeper.inTurn(shards, () => this.#swap(group, uploads, token, keeper.view, undefined));
     }
-    let decided: number | undefined;
-    for (; ; view = await keeper.refresh()) {
-      const beganMs = manifest.clock.monotonic();
-      decided = await this.#decide(group[0] as Pending, condition, shards, view);
-      if (decided === undefined) return undefined;
-      if (catchUp?.goesOn(manifest.clock.monotonic() - beganMs) !== true) break;
-    }
+    const beganMs = manifest.clock.monotonic();
+    const decided = await this.#decide(group[0] as Pending, condition, shards, view);
+    if (decided === undefined) return undefined;
+    if (catchUp?.goesOn(manifest.clock.monotonic() - beganMs) === true) return 'behind';
     if (isEmpty) return resultOf(newestCommit(view), {});
     return keeper.inTurn(shards, async () => {
       const newest = keeper.view;

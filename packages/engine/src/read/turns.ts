@@ -22,7 +22,7 @@ export const BYTES_PER_LOOK: number = 32 * 1024;
 /** A lookup among so many files takes as long as all those keys. */
 export const FILES_PER_LOOK = 256;
 
-/** Rows that are taken one by one pass no clock, and many scans gather theirs before the first are taken: so many end a turn. */
+/** Rows that are taken one by one pass no clock, and many scans gather theirs before the first are taken: after so many, scans that wait do so until the next turn. */
 const ROWS_PER_TURN = 2048;
 
 /** A call that waits. */
@@ -93,7 +93,7 @@ export class Turns {
   #rows = 0;
   #refreshed: Promise<void> | undefined;
   readonly #calls = new Queue(this.look);
-  readonly #scans = new Queue(this.look);
+  readonly #scans = new Queue(() => this.look() ?? (this.#rows >= ROWS_PER_TURN ? this.#turn : undefined));
 
   /** Creates it for the event loop that a clock stands for. `onTurn` is called before the first read of every turn, and may {@link Turns.hold} it. */
   constructor(clock: Clock, onTurn: () => void) {
@@ -142,7 +142,6 @@ export class Turns {
   /** Counts rows that a caller is about to take one by one. */
   noteRows(rows: number): void {
     this.#rows += rows;
-    if (this.#rows >= ROWS_PER_TURN) this.#keys = KEYS_PER_LOOK;
   }
 
   /** Counts a block that was read from a file without a wait. */
@@ -161,9 +160,7 @@ export class Turns {
     this.#keys += Math.max(1, keys);
     if (this.#keys < KEYS_PER_LOOK) return undefined;
     // Whoever begins a turn gets on, whatever the clock says.
-    const isOver =
-      this.#turn !== undefined &&
-      (this.#rows >= ROWS_PER_TURN || this.#clock.monotonic() - this.#began >= TURN_MS);
+    const isOver = this.#turn !== undefined && this.#clock.monotonic() - this.#began >= TURN_MS;
     if (this.#turn === undefined) this.#begin();
     // Where one call waits, so do all that follow.
     this.#keys = isOver || this.#refreshed !== undefined ? KEYS_PER_LOOK : 0;
