@@ -6,7 +6,7 @@ const LINEAGES = 'engine/dist/read/lineages.js';
 const RUNS_MAX = 400;
 
 /** Seeds in which mutants show: between them, all of them. */
-export const KEPT_SEEDS: readonly number[] = [1, 2, 5, 17, 18, 25, 34, 68, 84, 90, 162, 261];
+export const KEPT_SEEDS: readonly number[] = [1, 2, 5, 17, 18, 25, 34, 51, 68, 84, 90, 444];
 
 const mutant = (name: string, file: string, find: string, replace: string): Mutant => ({
   name,
@@ -55,7 +55,7 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
   mutant(
     'what came damaged stays on disk',
     'engine/dist/view/tables.js',
-    '() => files.distrust(file)',
+    '(block) => files.distrust(file, block)',
     '() => {}',
   ),
   mutant(
