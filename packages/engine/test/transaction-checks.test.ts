@@ -263,6 +263,32 @@ describe('a put with a condition', () => {
     expect(await Promise.all([first, second])).toEqual(['CLORTHO_CONFLICT', 'none']);
   });
 
+  it('that catches up takes no room in the head that others have taken meanwhile', async () => {
+    const [backends, clock, gate] = [newBackends(), virtualClock(), newGate()];
+    const tuning = { threads: 0, headFileBytes: 4096 };
+    const other = await opened({ ...backends, clock, tuning });
+    const around = () => other.write(['a', 'z'].map((key) => ({ type: 'put', key, value: noise(1, 4096) })));
+    await around(); // The first file of a store is an object in any case.
+    let races = 0;
+    const registers = hookedRegisters(
+      backends.registers,
+      (call, _, when) => call === 'swap' && when === 'before' && ++races <= 4 && around(),
+    );
+    const objects = hookedObjects(backends.objects, (call) => call === 'get' && races === 4 && gate.wait());
+    const store = await opened({ objects, registers, clock, tuning });
+    const putting = store.put('mine', noise(2, 1500), { ifAbsent: true });
+    await clock.advanceUntil(gate.reached, 1000);
+    for (const row of [3, 4]) await other.put(keyOf(row), noise(row, 1500));
+    await clock.advance(20);
+    gate.open();
+    await clock.advanceUntil(putting, 1000);
+    const entries = (await store.stats()).shards.flatMap(({ families }) =>
+      families.flatMap((one) => one.entries),
+    );
+    expect(entries.filter(({ content }) => content !== undefined)).toHaveLength(2);
+    expect(await store.get('mine')).toEqual(noise(2, 1500));
+  });
+
   it('that never finds a gap is not told that the condition failed', async () => {
     const clock = virtualClock();
     const backends = newBackends();
