@@ -172,7 +172,7 @@ export interface AwsOptions {
   readonly credentials?: S3Credentials | (() => Promise<S3Credentials>) | undefined;
   /** Some S3 gateways compare ETags without their quotes. Found out by default, for a few requests. */
   readonly unquotedEtags?: boolean | undefined;
-  /** The most requests for objects, and connections to S3, at once; 64 by default. Cold reads come to this many per round trip. */
+  /** The most requests for objects, and connections to S3, at once; 72 by default. Cold reads come to eight ninths of it per round trip. */
   readonly concurrency?: number | undefined;
   /** Sends a second GET for a part of a file when the first takes longer than most; `{}` for the defaults. Never by default. */
   readonly hedge?: HedgeOptions | undefined;

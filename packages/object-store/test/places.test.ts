@@ -65,3 +65,23 @@ test('no more than so many run, each lane in order, and who gave up takes no pla
     }),
   );
 });
+
+test('lanes whose requests hang leave places to others, and take them when those are done', async () => {
+  const clock = virtualClock();
+  const inPlace = places(72);
+  const begun: Record<string, number> = {};
+  const requests = (lane: string, count: number, ms: number): Promise<unknown> => {
+    const task = (): Promise<void> => {
+      begun[lane] = (begun[lane] ?? 0) + 1;
+      return clock.sleep(ms);
+    };
+    return Promise.all(Array.from({ length: count }, () => inPlace(lane, task, undefined)));
+  };
+  const quick = requests('quick', 64, 10);
+  const hanging = requests('hanging', 100, 10_000);
+  expect(await clock.advanceUntil(quick, 15)).toBe(true);
+  await clock.advance(1);
+  expect(begun).toEqual({ quick: 64, hanging: 64 });
+  expect(await clock.advanceUntil(requests('late', 8, 10), 15)).toBe(true);
+  expect(await clock.advanceUntil(hanging, 20_000)).toBe(true);
+});

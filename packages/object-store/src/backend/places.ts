@@ -6,10 +6,11 @@
  *     all but gets                       ▒ ─┘
  *
  * Invariants:
- * - Any lane may have all places, and is in order of arrival.
+ * - A lane is in order of arrival.
  * - A place that becomes free goes to the lane that has the fewest: full lanes have equal shares, however long their requests take.
  *   Lanes that have equally many take turns.
- * - Nobody waits while a place is free.
+ * - A lane takes a place while it has fewer than eight times as many as are free, so one whose requests hang leaves a ninth to the others
+ *   (Choudhury and Hahne, "Dynamic Queue Length Thresholds for Shared-Memory Packet Switches", 1998).
  */
 import { throwIfAborted, WaitingLine } from '@clortho/base';
 
@@ -22,6 +23,8 @@ export type Lane = string | typeof NO_GET;
 /** Runs `task` once it has a place; throws `CLORTHO_ABORTED` if `signal` aborts before. */
 export type InPlace = <T>(lane: Lane, task: () => Promise<T>, signal: AbortSignal | undefined) => Promise<T>;
 
+const PLACED_PER_FREE = 8;
+
 /** The requests of a lane. */
 class Requests {
   placed = 0;
@@ -31,6 +34,11 @@ class Requests {
 
   constructor(turn: number) {
     this.turn = turn;
+  }
+
+  /** Tells whether it may have one of so many free places. */
+  mayTake(free: number): boolean {
+    return this.placed < PLACED_PER_FREE * free;
   }
 
   /** Gives a place to the first that waits; there is one. */
@@ -47,15 +55,17 @@ export function places(count: number): InPlace {
   let free = Math.max(1, count);
   let turns = 0;
   const handOn = (): void => {
-    const next = neediest(lanes.values());
-    if (next === undefined) free += 1;
-    else next.admit();
+    free += 1;
+    for (let next = neediest(lanes.values()); next?.mayTake(free) === true; next = neediest(lanes.values())) {
+      free -= 1;
+      next.admit();
+    }
   };
   return async (lane, task, signal) => {
     throwIfAborted(signal);
     const own = lanes.get(lane) ?? new Requests(++turns);
     lanes.set(lane, own);
-    const isFree = free > 0;
+    const isFree = own.mayTake(free);
     if (isFree) {
       free -= 1;
       own.placed += 1;

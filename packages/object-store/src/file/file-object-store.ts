@@ -41,7 +41,7 @@ const DELETES_AT_ONCE = 256;
 export interface FileObjectStoreOptions {
   /** Make the directory on the first `put` if it is missing; `false` by default. */
   readonly create?: boolean | undefined;
-  /** The most file operations at once; 32 by default. */
+  /** The most file operations at once, of which one lane may have eight ninths; 36 by default. */
   readonly concurrency?: number | undefined;
   /** Tells the age of temporary files, and when open ones are closed; the machine's clock by default. */
   readonly clock?: Clock | undefined;
@@ -63,7 +63,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
   const tree = blobTree(root, options.create === true, sync, clock);
   const openFiles = new OpenFiles(clock, (key) => blobPath(root, key));
   const files = new NewFiles(options.random ?? systemRandom);
-  const inPlace = places(options.concurrency ?? 32);
+  const inPlace = places(options.concurrency ?? 36);
   const changes = cleanUps(clock);
 
   /** Returns a change of the directory, for which closing waits as well as its caller. */

@@ -39,6 +39,9 @@ import { S3_RETRY_DEFAULT, type S3ObjectStoreOptions } from './s3-options.ts';
 import { allowSlowUploads } from './slow-uploads.ts';
 import { endStragglers } from './stragglers.ts';
 
+/** One lane may have 64 of them. */
+const CONCURRENCY = 72;
+
 /** The SDK's module. */
 export type S3Sdk = typeof Sdk;
 
@@ -79,7 +82,7 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
   const random = options.random ?? systemRandom;
   const policy = options.retry ?? S3_RETRY_DEFAULT;
   const looksUpKeys = typeof options.credentials !== 'object';
-  const inPlace = places(options.concurrency ?? 64);
+  const inPlace = places(options.concurrency ?? CONCURRENCY);
   const endpoint = options.endpoint ?? `AWS ${options.region ?? ''}`.trim();
   const place: S3Place = { name: `s3://${options.bucket}`, bucket: options.bucket, endpoint };
   /** How far the clock of this machine is off, as the last client has learned: the next one signs with it from the start. */
@@ -166,7 +169,7 @@ async function openClient(
   process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] ??= 'true';
   checkDescriptors();
   const sdk = await import('@aws-sdk/client-s3');
-  const { endpoint, credentials, concurrency = 64, requestTimeoutMs = 30_000 } = options;
+  const { endpoint, credentials, concurrency = CONCURRENCY, requestTimeoutMs = 30_000 } = options;
   const region = options.region ?? (endpoint === undefined ? undefined : 'us-east-1');
   // Proxies forget idle connections without a word, and each of those would cost a request one of its attempts.
   const agent = { keepAlive: true, maxSockets: concurrency, timeout: requestTimeoutMs };

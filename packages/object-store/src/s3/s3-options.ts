@@ -28,7 +28,7 @@ export interface S3ObjectStoreOptions {
   readonly credentials?: S3Credentials | (() => Promise<S3Credentials>) | undefined;
   /** Put the bucket into the path instead of the host name; `true` by default with an `endpoint`. */
   readonly forcePathStyle?: boolean | undefined;
-  /** The most requests, and sockets, at once; 64 by default. */
+  /** The most requests, and sockets, at once, of which one lane may have eight ninths; 72 by default. */
   readonly concurrency?: number | undefined;
   /**
    * How long a request may wait for its answer, and a socket stay silent; 30,000 by default. Large bodies may take longer, as
