@@ -87,6 +87,11 @@ export class BackgroundCompaction {
     return { failures: this.#failures, failing: this.#failing.list(), lastError: this.#lastError };
   }
 
+  /** Whether it looks for work by itself. */
+  get isStarted(): boolean {
+    return this.#isStarted;
+  }
+
   /** Begins to compact in the background, after every change of the view. */
   start(): void {
     this.#isStarted = true;

@@ -23,7 +23,6 @@ export class Compactor {
   readonly #stop = new AbortController();
   readonly #jobs: Jobs;
   readonly #background: BackgroundCompaction;
-  #isStarted = false;
   #manual: Promise<unknown> = Promise.resolve();
 
   /** Creates an idle compactor. */
@@ -39,7 +38,6 @@ export class Compactor {
 
   /** Begins to compact in the background. */
   start(): void {
-    this.#isStarted = true;
     this.#background.start();
   }
 
@@ -70,7 +68,11 @@ export class Compactor {
     const before = this.#jobs.counts;
     const turn = this.#manual.then(() =>
       withEither(this.#stop.signal, signal, (until) =>
-        compactOnDemand({ ...this.#context, isBesideBackground: this.#isStarted }, this.#jobs, until),
+        compactOnDemand(
+          { ...this.#context, isBesideBackground: this.#background.isStarted },
+          this.#jobs,
+          until,
+        ),
       ),
     );
     this.#manual = turn.catch(() => undefined);
