@@ -223,6 +223,11 @@ export class RangeScan {
     }
   }
 
+  /** Returns how many rows may be handed out at once: every busy store does that once in a turn at least. */
+  #rowsNow(): number {
+    return Math.min(Math.ceil(this.#context.turns.shareOf(CHUNK_ROWS)), this.#left);
+  }
+
   /** Goes back to behind the last row that was returned, on a view that has all files; throws `error` if that is not worth it. */
   async #startOver(error: unknown): Promise<void> {
     this.#loading = undefined;
@@ -252,7 +257,7 @@ export class RangeScan {
     while (this.#left > 0) {
       const shard = this.#shard ?? this.#enterShard();
       if (shard === undefined) return undefined;
-      const step = shard.fill(rows, Math.min(this.#rowsMax, this.#left), CHUNK_BYTES);
+      const step = shard.fill(rows, Math.min(this.#rowsMax, this.#rowsNow()), CHUNK_BYTES);
       this.#left -= rows.length;
       // At its limit, its cursors serve the next scan while these rows are taken.
       if (step === END || this.#left === 0) this.#leaveShard();
@@ -301,7 +306,7 @@ export class RangeScan {
   /** Gathers rows that were checked, and tells whether there are any. */
   #handOut(matching: MatchingRows): boolean {
     const rows = this.#rows;
-    matching.handOut(rows, Math.min(CHUNK_ROWS, this.#left), CHUNK_BYTES);
+    matching.handOut(rows, this.#rowsNow(), CHUNK_BYTES);
     this.#left -= rows.length;
     if (rows.length > 0) this.#beginningsLeft = 0;
     return rows.length > 0;

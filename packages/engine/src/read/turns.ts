@@ -8,6 +8,8 @@
  * Calls that wait go on in the order in which they came, some at a time and while the turn lasts: thousands may have come at once, and each may
  * have a block to decode. Scans have a queue of their own, and both move in every turn: a chunk takes as long as a thousand keys.
  *
+ * Stores on one event loop take their turns one after the other. Where many are busy, each has a shorter one.
+ *
  * The first call of a turn also finds out whether what is read was to be refreshed long ago.
  */
 import { type Clock, Rounds } from '@clortho/base';
@@ -24,6 +26,16 @@ export const FILES_PER_LOOK = 256;
 
 /** Rows that are taken one by one pass no clock, and many scans gather theirs before the first are taken: after so many, scans that wait do so until the next turn. */
 const ROWS_PER_TURN = 2048;
+
+/** So many busy stores have a whole turn each; more of them share as much. */
+const WHOLE_TURNS_MAX = 2;
+
+/** An event loop, and how many stores have used up their turn and wait for the next. */
+interface Loop {
+  busy: number;
+}
+
+const loops = new WeakMap<Clock, Loop>();
 
 /** A call that waits. */
 class Waiting {
@@ -84,6 +96,7 @@ export class Turns {
   /** As {@link Turns.goOn}, after work that may have taken long. */
   readonly look: Turn = () => this.goOn(KEYS_PER_LOOK);
   readonly #clock: Clock;
+  readonly #loop: Loop;
   readonly #onTurn: () => void;
   /** Since the clock was read; from so many on, the next call looks. */
   #keys = KEYS_PER_LOOK;
@@ -91,13 +104,18 @@ export class Turns {
   #turn: Promise<void> | undefined;
   #began = 0;
   #rows = 0;
+  #isBusy = false;
   #refreshed: Promise<void> | undefined;
   readonly #calls = new Queue(this.look);
-  readonly #scans = new Queue(() => this.look() ?? (this.#rows >= ROWS_PER_TURN ? this.#turn : undefined));
+  readonly #scans = new Queue(
+    () => this.look() ?? (this.#rows >= this.shareOf(ROWS_PER_TURN) ? this.#useUp() : undefined),
+  );
 
   /** Creates it for the event loop that a clock stands for. `onTurn` is called before the first read of every turn, and may {@link Turns.hold} it. */
   constructor(clock: Clock, onTurn: () => void) {
     this.#clock = clock;
+    this.#loop = loops.get(clock) ?? { busy: 0 };
+    loops.set(clock, this.#loop);
     this.#onTurn = onTurn;
   }
 
@@ -134,6 +152,11 @@ export class Turns {
     return this.look() && this.#scans.join(KEYS_PER_LOOK);
   }
 
+  /** Returns how much is done in a turn of what a store alone would do in it. */
+  shareOf(whole: number): number {
+    return whole * Math.min(1, WHOLE_TURNS_MAX / (this.#loop.busy + (this.#isBusy ? 0 : 1)));
+  }
+
   /** Counts a value that was copied. */
   noteValue(bytes: number): void {
     if (bytes >= BYTES_PER_LOOK) this.#noteLong();
@@ -160,11 +183,18 @@ export class Turns {
     this.#keys += Math.max(1, keys);
     if (this.#keys < KEYS_PER_LOOK) return undefined;
     // Whoever begins a turn gets on, whatever the clock says.
-    const isOver = this.#turn !== undefined && this.#clock.monotonic() - this.#began >= TURN_MS;
+    const isOver = this.#turn !== undefined && this.#clock.monotonic() - this.#began >= this.shareOf(TURN_MS);
     if (this.#turn === undefined) this.#begin();
     // Where one call waits, so do all that follow.
     this.#keys = isOver || this.#refreshed !== undefined ? KEYS_PER_LOOK : 0;
-    return isOver ? this.#turn : undefined;
+    return isOver ? this.#useUp() : undefined;
+  }
+
+  /** Returns the end of the turn, which has begun. */
+  #useUp(): Promise<void> | undefined {
+    if (!this.#isBusy) this.#loop.busy += 1;
+    this.#isBusy = true;
+    return this.#turn;
   }
 
   #noteLong(): void {
@@ -181,6 +211,8 @@ export class Turns {
 
   async #end(): Promise<void> {
     await this.#clock.sleep(0);
+    if (this.#isBusy) this.#loop.busy -= 1;
+    this.#isBusy = false;
     this.#turn = undefined;
     this.#keys = KEYS_PER_LOOK;
   }
