@@ -9,7 +9,7 @@
 import { ClorthoError } from '@clortho/base';
 import type { Expectation } from '../input/batch.ts';
 import { overlapping } from '../overlapping.ts';
-import { GETS_IN_FLIGHT_MAX } from '../read/lookups.ts';
+import { GETS_IN_FLIGHT_MAX } from '../read/lookup-groups.ts';
 import type { Reader } from '../read/reader.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';

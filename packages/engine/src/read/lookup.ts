@@ -163,6 +163,16 @@ export class Lookup {
     }
   }
 
+  /** Tells whether the last step was blocked on the block that its file has for another key as well. */
+  awaitsAround(key: Uint8Array): boolean {
+    return this.#cursor?.awaitsAround(key) === true && holdsKey(this.#file as FileEntry, key);
+  }
+
+  /** Lets the loads of other callers go before that of its block. */
+  markBulk(): void {
+    this.#cursor?.markBulk();
+  }
+
   /** Loads what the last step was blocked on. Where it `isAlone` to want a block, it may take no more of it than its own rows. */
   async load(isAlone: boolean, signal?: AbortSignal): Promise<void> {
     if (this.#opening !== undefined) {

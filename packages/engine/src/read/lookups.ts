@@ -1,29 +1,30 @@
 /**
- * The lookups of many keys, run in rounds: all go as far as memory lets them, then what they wait for is loaded, by file and block.
- *
- *     keys       a  b  c  d  e  f
- *     wait for   7  2  7  3  9  2        loaded   | 2: b f | 3: d |  | 7: a c |  | 9: e |        neighbours in one request
+ * The lookups of many keys, run in rounds: all go as far as memory lets them, then what they wait for is loaded, by file and block (`lookup-groups.ts`).
  *
  * Keys are taken as they come: of many, most find their blocks in memory by then. Where blocks have to be loaded again instead, the keys that are left are sorted.
  *
+ * Keys that come right behind one that waits for their block of Current are its riders: they are not begun before that is there. Then memory answers most of them,
+ * for a third of what a lookup costs that waits, and so a round can have many more.
+ *
  * Invariants:
- * - Those that wait for the same block share one load, however small the cache is; two, if the key of the first lies behind its last row.
- * - No more than {@link GETS_IN_FLIGHT_MAX} loads are on their way; once a call has failed, none is.
+ * - A rider is looked up like any other key, only later; unless it has to wait for another file, its block is not loaded again, however small the cache is.
  */
-import { abortable, allEnded, type Clock, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
+import { abortable, type Clock, throwIfAborted } from '@clortho/base';
 import { BLOCKED, sortKeysInSteps } from '@clortho/sst';
-import { overlapping } from '../overlapping.ts';
 import { Pace } from '../pace.ts';
-import { Lookup, type LookupTarget } from './lookup.ts';
+import type { Lookup, LookupTarget } from './lookup.ts';
+import { byLoad, GETS_IN_FLIGHT_MAX, type Group, loadGroups, Running } from './lookup-groups.ts';
 import { resolveLookup, type UseFound } from './run-lookup.ts';
 import type { Turns } from './turns.ts';
 
-/** How many loads of one call are on their way at the same time. */
-export const GETS_IN_FLIGHT_MAX = 64;
 /** To ask for a block and decode it takes as long as so many lookups in memory, at least. */
 const KEYS_PER_LOAD = 32;
 /** So many lookups wait at a time. */
 const BLOCKED_MAX = 1000;
+/** A round has as many riders at first, and up to so many while few of them turn out to wait for other blocks. */
+const RIDERS_MAX = 16 * BLOCKED_MAX;
+/** With so many keys to a block, those that may wait leave most loads of a round unused. */
+const DENSE_KEYS = 4 * (BLOCKED_MAX / GETS_IN_FLIGHT_MAX);
 /** Sorting pays once this part of the loads are repeated ones. */
 const REPEATED_FRACTION = 1 / 16;
 
@@ -43,21 +44,6 @@ export function resolvingTo<T>(use: UseFound<T>): Conclude<T> {
   return (lookup, target, key, signal) => resolveLookup(lookup, target, key, use, signal);
 }
 
-/** A lookup, and where its value belongs. */
-class Running {
-  readonly lookup = new Lookup();
-  target: LookupTarget | undefined;
-  key: Uint8Array = EMPTY_BYTES;
-  place = 0;
-}
-
-/** Lookups that wait for the same. */
-interface Group {
-  readonly waiting: readonly Running[];
-  /** It is one, and none waits for a block next to its own. */
-  readonly isAlone: boolean;
-}
-
 /** See the module. One call at a time. */
 export class Lookups<T> {
   readonly #values: (T | undefined)[];
@@ -68,6 +54,12 @@ export class Lookups<T> {
   readonly #all: Running[] = [];
   readonly #spare: Running[] = [];
   #blocked: Running[] = [];
+  #targetOf: TargetOf = () => undefined;
+  /** How many riders this round has, and may have. */
+  #riders = 0;
+  #ridersMax = BLOCKED_MAX;
+  /** Whether the keys that were finished last were dense. */
+  #isDense = false;
   /** The blocks that were loaded, by file; how many loads there were, and how many of them repeated another. */
   readonly #loaded = new Map<string | undefined, Set<number>>();
   #loads = 0;
@@ -94,48 +86,72 @@ export class Lookups<T> {
 
   /** Looks up keys, which must not change any more. */
   async run(keys: Iterable<Uint8Array>, targetOf: TargetOf): Promise<void> {
+    this.#targetOf = targetOf;
     try {
-      await this.#run(keys, targetOf);
+      await this.#run(keys);
     } catch (error) {
       for (const { lookup } of this.#all) lookup.end();
       throw error;
     }
   }
 
-  async #run(keys: Iterable<Uint8Array>, targetOf: TargetOf): Promise<void> {
+  async #run(keys: Iterable<Uint8Array>): Promise<void> {
     const rest: Uint8Array[] = [];
     let begun = 0;
     for (const key of keys) {
       throwIfAborted(this.#signal);
       const isPutOff = this.#repeats > REPEATED_FRACTION * this.#loads;
       if (isPutOff) rest.push(key);
-      const pause = isPutOff ? this.#turns.goOn(1) : this.#add(key, begun++, targetOf);
+      const pause = isPutOff ? this.#turns.goOn(1) : this.#add(key, begun++);
       if (pause !== undefined) await pause;
     }
-    if (rest.length > 0) await this.#addInOrder(rest, begun, targetOf);
+    if (rest.length > 0) await this.#addInOrder(rest, begun);
     await this.#finish();
   }
 
-  async #addInOrder(keys: readonly Uint8Array[], firstPlace: number, targetOf: TargetOf): Promise<void> {
+  async #addInOrder(keys: readonly Uint8Array[], firstPlace: number): Promise<void> {
     const order = await abortable(new Pace(this.#clock, 1).run(sortKeysInSteps(keys)), this.#signal);
     for (const at of order) {
       throwIfAborted(this.#signal);
-      const pause = this.#add(keys[at] as Uint8Array, firstPlace + at, targetOf);
+      const pause = this.#add(keys[at] as Uint8Array, firstPlace + at);
       if (pause !== undefined) await pause;
     }
   }
 
-  /** Begins the lookup of a key. Returns what to wait for before the next. */
-  #add(key: Uint8Array, place: number, targetOf: TargetOf): Promise<void> | undefined {
-    const target = targetOf(key, place);
+  /** Takes in a key. Returns what to wait for before the next. */
+  #add(key: Uint8Array, place: number): Promise<void> | undefined {
+    const host = this.#blocked.at(-1);
+    if (host !== undefined && this.#takesRiders(host) && host.lookup.awaitsAround(key)) {
+      this.#riders += 1;
+      host.riderKeys.push(key);
+      host.riderPlaces.push(place);
+      return this.#turns.goOn(1);
+    }
+    const pause = this.#begin(key, place, undefined);
+    return this.#blocked.length < BLOCKED_MAX ? pause : Promise.resolve(pause).then(() => this.#finish());
+  }
+
+  /** A rider that is in another file, as operands are, takes a round and a request more: far away, only where that saves many rounds. */
+  #takesRiders({ lookup, target }: Running): boolean {
+    const { tables, family } = target as LookupTarget;
+    return (
+      this.#riders < this.#ridersMax &&
+      lookup.file?.tier === 'current' &&
+      family.record.merge === undefined &&
+      (tables.isLocal || this.#isDense)
+    );
+  }
+
+  /** Begins the lookup of a key; `host` may have its block, which a cache need not have kept. */
+  #begin(key: Uint8Array, place: number, host: Lookup | undefined): Promise<void> | undefined {
+    const target = this.#targetOf(key, place);
     if (target === undefined) return this.#turns.goOn(1);
     const running = this.#spare.pop() ?? this.#newRunning();
     running.target = target;
     running.key = key;
     running.place = place;
     running.lookup.start(target, key);
-    const pause = this.#goOn(running);
-    return this.#blocked.length < BLOCKED_MAX ? pause : Promise.resolve(pause).then(() => this.#finish());
+    return this.#goOn(running, host);
   }
 
   #newRunning(): Running {
@@ -146,6 +162,7 @@ export class Lookups<T> {
 
   /** Runs all that were begun to their ends. */
   async #finish(): Promise<void> {
+    const [keys, loads] = [this.#blocked.length + this.#riders, this.#loads];
     while (this.#blocked.length > 0) {
       const groups = byLoad(this.#blocked);
       this.#blocked = [];
@@ -158,8 +175,18 @@ export class Lookups<T> {
         if (group.isAlone && lookup.loadAtOnce()) await this.#goOnWith(group);
         else far.push(group);
       }
-      await overlapping(far.length, GETS_IN_FLIGHT_MAX, (at) => this.#load(far[at] as Group));
+      await loadGroups(far, (group) => this.#goOnWith(group), this.#signal);
+      this.#judgeRiders();
     }
+    this.#isDense = keys >= DENSE_KEYS * (this.#loads - loads);
+  }
+
+  /** After a round, by how many have to wait again. */
+  #judgeRiders(): void {
+    if (this.#blocked.length > 2 * BLOCKED_MAX) this.#ridersMax = BLOCKED_MAX;
+    else if (this.#riders === this.#ridersMax && this.#blocked.length <= BLOCKED_MAX / 2)
+      this.#ridersMax = Math.min(RIDERS_MAX, 2 * this.#ridersMax);
+    this.#riders = 0;
   }
 
   #count({ file, block }: Lookup): void {
@@ -170,33 +197,33 @@ export class Lookups<T> {
     else blocks.add(block);
   }
 
-  /** Waits only where it has to: groups that were loaded together end together, and the next ones ask at one moment. */
-  async #load(group: Group): Promise<void> {
-    throwIfAborted(this.#signal);
-    const load = (lookup: Lookup): Promise<void> => lookup.load(group.isAlone, this.#signal);
-    const lookups = group.waiting.map(({ lookup }) => lookup);
-    // To wait for a load costs more than a lookup does.
-    const [leader, ...followers] = lookups.filter((lookup) => lookup.mayFollow);
-    await allEnded(lookups.filter((lookup) => lookup === leader || !lookup.mayFollow).map(load));
-    const left = followers.filter((lookup) => !lookup.follow(leader as Lookup));
-    if (left.length > 0) await allEnded(left.map(load));
-    await this.#goOnWith(group);
-  }
-
   /** Goes on after a load. */
   async #goOnWith({ waiting }: Group): Promise<void> {
     const turn = this.#turns.goOn(KEYS_PER_LOAD);
     if (turn !== undefined) await turn;
     for (const running of waiting) {
-      const pause = this.#goOn(running);
+      if (running.riderKeys.length > 0) await this.#beginRiders(running);
+      const pause = this.#goOn(running, undefined);
       if (pause !== undefined) await pause;
     }
   }
 
-  #goOn(running: Running): Promise<void> | undefined {
+  async #beginRiders({ lookup, riderKeys, riderPlaces }: Running): Promise<void> {
+    for (let at = 0; at < riderKeys.length; at += 1) {
+      throwIfAborted(this.#signal);
+      const pause = this.#begin(riderKeys[at] as Uint8Array, riderPlaces[at] as number, lookup);
+      if (pause !== undefined) await pause;
+    }
+    riderKeys.length = 0;
+    riderPlaces.length = 0;
+  }
+
+  #goOn(running: Running, host: Lookup | undefined): Promise<void> | undefined {
     const { lookup, target, key } = running;
     this.#turns.noteFiles((target as LookupTarget).files.delta.length);
-    if (lookup.step() === BLOCKED) this.#blocked.push(running);
+    let step = lookup.step();
+    if (step === BLOCKED && host !== undefined && lookup.follow(host)) step = lookup.step();
+    if (step === BLOCKED) this.#blocked.push(running);
     else {
       const value = this.#conclude(lookup, target as LookupTarget, key, this.#signal);
       if (value instanceof Promise) return value.then((found) => this.#end(running, found));
@@ -209,25 +236,4 @@ export class Lookups<T> {
     this.#values[running.place] = value;
     this.#spare.push(running);
   }
-}
-
-/** Returns those that wait for the same, file by file in the order of the blocks. */
-function byLoad(blocked: readonly Running[]): Group[] {
-  const files = new Map<string | undefined, Map<number, Running[]>>();
-  for (const running of blocked) {
-    const { file, block } = running.lookup;
-    const blocks = files.get(file?.id) ?? new Map<number, Running[]>();
-    files.set(file?.id, blocks);
-    const group = blocks.get(block);
-    if (group === undefined) blocks.set(block, [running]);
-    else group.push(running);
-  }
-  return [...files.values()].flatMap((blocks) =>
-    [...blocks]
-      .sort(([left], [right]) => left - right)
-      .map(([block, waiting]) => ({
-        waiting,
-        isAlone: waiting.length === 1 && !blocks.has(block - 1) && !blocks.has(block + 1),
-      })),
-  );
 }

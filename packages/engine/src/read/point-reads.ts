@@ -16,7 +16,7 @@ import type { Tables } from '../view/tables.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
-import { GETS_IN_FLIGHT_MAX } from './lookups.ts';
+import { GETS_IN_FLIGHT_MAX } from './lookup-groups.ts';
 import { INDEXED, PlainLookup } from './plain-lookup.ts';
 import { expiredUpTo, hasExpired, NO_FLOOR, type ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekResolved, runLookup, type UseFound } from './run-lookup.ts';

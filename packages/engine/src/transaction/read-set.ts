@@ -24,7 +24,7 @@ import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
 import type { Pace } from '../pace.ts';
 import { overlaps } from '../read/file-bounds.ts';
-import { GETS_IN_FLIGHT_MAX } from '../read/lookups.ts';
+import { GETS_IN_FLIGHT_MAX } from '../read/lookup-groups.ts';
 import type { Reader } from '../read/reader.ts';
 import {
   editsSince,

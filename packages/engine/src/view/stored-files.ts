@@ -72,9 +72,11 @@ export interface MergeRead {
 /** Where the gets of merges wait: not behind those of readers, for writers wait for merges. */
 export const MERGE_LANE = 'merge';
 
+/** Where those of a call with many keys wait, so that calls with few do not wait behind them. */
+const BULK_LANE = 'bulk';
 /** How long pages that wait to be written keep a store from being closed. */
 const SETTLE_MS_MAX = 10_000;
-/** Half of the connections that there are to S3 by default. */
+/** Half of the connections to S3 that readers have by default. */
 const BUSY_READS = 32;
 
 /** See the module. */
@@ -131,14 +133,22 @@ export class StoredFiles {
   }
 
   /** Returns exactly `length` bytes, and keeps what had to be fetched on disk. */
-  async read(file: StoredFile, offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array> {
+  async read(
+    file: StoredFile,
+    offset: number,
+    length: number,
+    signal?: AbortSignal,
+    isBulk = false,
+  ): Promise<Uint8Array> {
     if (file.content !== undefined) return file.content.subarray(offset, offset + length);
     const disk = this.#diskFor(file);
+    const lane = isBulk ? BULK_LANE : undefined;
+    const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted, { lane });
     this.#reads += 1;
     try {
       return await (disk === undefined
-        ? this.#get(file.id, offset, length, signal)
-        : this.#readThrough(disk, file, offset, length, signal));
+        ? fetch(offset, length, signal)
+        : this.#readThrough(disk, file, offset, length, fetch, signal));
     } finally {
       this.#reads -= 1;
     }
@@ -276,15 +286,15 @@ export class StoredFiles {
     file: StoredFile,
     offset: number,
     length: number,
+    fetch: FetchRange,
     signal: AbortSignal | undefined,
   ): Promise<Uint8Array> {
-    const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted);
     try {
       return await abortable(disk.read(this.#cached(file), offset, length, fetch, signal), signal);
     } catch (error) {
       if (error instanceof VanishedFile || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
       // A page is more than was asked for: the object may be whole where it matters.
-      return this.#get(file.id, offset, length, signal);
+      return fetch(offset, length, signal);
     }
   }
 

@@ -351,9 +351,9 @@ export class Tables implements Shareholder {
     // In copies: an open file keeps views of its tail, and these bytes may be given away after their release.
     const source: SstSource = {
       ...stored,
-      read: async (offset, length, signal) =>
+      read: async (offset, length, signal, isBulk) =>
         written === undefined
-          ? stored.read(offset, length, signal)
+          ? stored.read(offset, length, signal, isBulk)
           : copyBytes(written.subarray(offset, offset + length)),
       distrust: (block) => {
         written = undefined;
@@ -515,9 +515,9 @@ export class Tables implements Shareholder {
     const { files, onRead } = this.#context;
     const file: StoredFile = { id, bytes, content };
     return {
-      read: (offset, length, signal) => {
+      read: (offset, length, signal, isBulk) => {
         onRead?.();
-        return files.read(file, offset, length, signal);
+        return files.read(file, offset, length, signal, isBulk);
       },
       readNear: (offset, length, signal) => {
         onRead?.();

@@ -112,6 +112,14 @@ export class BlockIndex {
     return this.#compareFirst(ordinal, key) > 0;
   }
 
+  /** Tells whether a block begins at or below `key` and the next one above, as far as its own partition knows. Throws as {@link partitionOf}. */
+  isAround(ordinal: number, key: Uint8Array): boolean {
+    if (this.isAbove(ordinal, key)) return false;
+    const { firstBlock, blocks } = this.partitionOf(ordinal);
+    const next = ordinal + 1;
+    return next < firstBlock + blocks ? this.isAbove(next, key) : next === this.blocks;
+  }
+
   /** Tells whether a key is the first of the next block and not of this one. Throws as {@link partitionOf}. */
   isFollowedBy(ordinal: number, key: Uint8Array): boolean {
     return this.nextBeginsWith(ordinal, key) && this.#compareFirst(ordinal, key) < 0;

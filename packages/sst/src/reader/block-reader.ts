@@ -86,18 +86,18 @@ export class BlockReader {
     return this.#whole !== undefined || this.isCached(ordinal);
   }
 
-  /** Returns a block, loading it through the cache if there is one. */
-  async load(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
+  /** Returns a block, loading it through the cache if there is one. For `isBulk` see {@link SstSource.read}. */
+  async load(ordinal: number, signal: AbortSignal | undefined, isBulk: boolean): Promise<Block> {
     if (this.#whole !== undefined) return this.keep(ordinal, this.#whole, 0);
     const key = this.#firstCacheKey + ordinal;
     const cache = this.#cache;
     const cached = cache?.get(key);
     if (cached !== undefined) return cached;
     throwIfAborted(signal);
-    if (cache === undefined) return this.#fetch(ordinal, signal);
+    if (cache === undefined) return this.#fetch(ordinal, signal, isBulk);
     // A cache need not heed the signal.
     return abortable(
-      cache.load(key, (wanted) => this.#fetchJoined(ordinal, wanted), signal),
+      cache.load(key, (wanted) => this.#fetchJoined(ordinal, wanted, isBulk), signal),
       signal,
     );
   }
@@ -106,9 +106,13 @@ export class BlockReader {
    * Reads a block past the cache, for {@link pick}, if nobody would keep it. `undefined`, at once or later, says that it had better be loaded:
    * the cache wants it, or it lies far away.
    */
-  readPassing(ordinal: number, signal: AbortSignal | undefined): Promise<Uint8Array | undefined> | undefined {
+  readPassing(
+    ordinal: number,
+    signal: AbortSignal | undefined,
+    isBulk: boolean,
+  ): Promise<Uint8Array | undefined> | undefined {
     throwIfAborted(signal);
-    if (this.#cache === undefined) return this.read(ordinal, ordinal + 1, signal);
+    if (this.#cache === undefined) return this.read(ordinal, ordinal + 1, signal, isBulk);
     if (this.#source?.readNear === undefined) return undefined;
     if (this.isWanted(ordinal)) return undefined;
     const { index } = this.#tail;
@@ -167,11 +171,16 @@ export class BlockReader {
   }
 
   /** Reads the stored bytes of the blocks `[first, end)`, past the cache. */
-  async read(first: number, end: number, signal: AbortSignal | undefined): Promise<Uint8Array> {
+  async read(
+    first: number,
+    end: number,
+    signal: AbortSignal | undefined,
+    isBulk = false,
+  ): Promise<Uint8Array> {
     const start = this.#tail.index.offsetAt(first);
     const stop = this.#tail.index.endAt(end - 1);
     if (this.#source === undefined) return (this.#whole as Uint8Array).subarray(start, stop);
-    return readExactly(this.#source, start, stop - start, this.#name, signal);
+    return readExactly(this.#source, start, stop - start, this.#name, signal, isBulk);
   }
 
   /** Tells the source that nobody looks at what {@link read} returned any more. */
@@ -313,15 +322,15 @@ export class BlockReader {
     return block;
   }
 
-  async #fetch(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
-    const bytes = await this.read(ordinal, ordinal + 1, signal);
+  async #fetch(ordinal: number, signal: AbortSignal | undefined, isBulk: boolean): Promise<Block> {
+    const bytes = await this.read(ordinal, ordinal + 1, signal, isBulk);
     return this.decode(ordinal, bytes, this.#tail.index.offsetAt(ordinal));
   }
 
-  async #fetchJoined(ordinal: number, signal: AbortSignal | undefined): Promise<Block> {
+  async #fetchJoined(ordinal: number, signal: AbortSignal | undefined, isBulk: boolean): Promise<Block> {
     const { index } = this.#tail;
     this.#joined ??= new JoinedReads(index, this.readAheadBytesMax, this.read.bind(this));
-    const { first, end, bytes } = await this.#joined.stretchWith(ordinal, signal);
+    const { first, end, bytes } = await this.#joined.stretchWith(ordinal, signal, isBulk);
     const offset = index.offsetAt(ordinal);
     if (end === first + 1) return this.decode(ordinal, bytes, offset);
     // A block that is not compressed would keep its neighbours alive.

@@ -6,6 +6,7 @@
  * Invariants:
  * - No block is read that nobody asked for, and nobody waits for more than a microtask before the read begins.
  * - A read ends when all who asked for its blocks have given up, and no sooner.
+ * - A read is bulk only if it is for all of them.
  * - Damage to one block is no error for who wants another.
  */
 import { abortedError, Flight, isClorthoError } from '@clortho/base';
@@ -26,12 +27,18 @@ export interface Reading {
 }
 
 /** Reads the blocks `[first, end)`. */
-type Read = (first: number, end: number, signal: AbortSignal | undefined) => Promise<Uint8Array>;
+type Read = (
+  first: number,
+  end: number,
+  signal: AbortSignal | undefined,
+  isBulk: boolean,
+) => Promise<Uint8Array>;
 
 /** Who wants a block. */
 interface Asker {
   readonly ordinal: number;
   readonly signal: AbortSignal | undefined;
+  readonly isBulk: boolean;
   /** Once the moment is over, unless the asker had given up by then. */
   reading?: Reading;
 }
@@ -55,14 +62,14 @@ export class JoinedReads {
   }
 
   /** Returns a stretch that has the block. */
-  async stretchWith(ordinal: number, signal: AbortSignal | undefined): Promise<Stretch> {
+  async stretchWith(ordinal: number, signal: AbortSignal | undefined, isBulk: boolean): Promise<Stretch> {
     // A damaged part of the index throws here, for whoever needs it alone.
     this.#index.partitionOf(ordinal);
     if (this.#moment === undefined) {
       const askers: Asker[] = [];
       this.#moment = { askers, begun: Promise.resolve(askers).then((all) => this.#begin(all)) };
     }
-    const asker: Asker = { ordinal, signal };
+    const asker: Asker = { ordinal, signal, isBulk };
     this.#moment.askers.push(asker);
     await this.#moment.begun;
     if (asker.reading === undefined) throw abortedError(signal);
@@ -73,7 +80,11 @@ export class JoinedReads {
       if (end === first + 1 || !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
       // A file that is too short may be whole where it matters; one that is gone is not.
       if (isClorthoError(error.cause, 'CLORTHO_NOT_FOUND')) throw error;
-      return { first: ordinal, end: ordinal + 1, bytes: await this.#read(ordinal, ordinal + 1, signal) };
+      return {
+        first: ordinal,
+        end: ordinal + 1,
+        bytes: await this.#read(ordinal, ordinal + 1, signal, isBulk),
+      };
     }
   }
 
@@ -92,9 +103,10 @@ export class JoinedReads {
         if (ordinal > end || (ordinal === end && this.#index.endAt(end) > stop)) break;
         end = ordinal + 1;
       }
-      const flight = new Flight(signal !== undefined, (wanted) => this.#read(first, end, wanted));
-      for (const asker of askers.slice(from, at))
-        asker.reading = { first, end, bytes: flight.join(asker.signal) };
+      const joined = askers.slice(from, at);
+      const isBulk = joined.every((asker) => asker.isBulk);
+      const flight = new Flight(signal !== undefined, (wanted) => this.#read(first, end, wanted, isBulk));
+      for (const asker of joined) asker.reading = { first, end, bytes: flight.join(asker.signal) };
     }
   }
 }

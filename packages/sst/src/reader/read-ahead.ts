@@ -55,6 +55,8 @@ export class ReadAhead {
   firstBlocks = 0;
   /** About how many blocks the next load brings at least. */
   expectedBlocks = 0;
+  /** Whether reads of single blocks are bulk. */
+  isBulk = false;
   readonly #index: BlockIndex;
   readonly #blocks: BlockReader;
   /** The size of stretches that do not grow; 0 for those that do. */
@@ -249,6 +251,7 @@ export class ReadAhead {
     this.#earlyWanted = 0;
     this.#isWanted = undefined;
     this.bytesMax = Number.POSITIVE_INFINITY;
+    this.isBulk = false;
   }
 
   get #windowBytesMax(): number {
@@ -263,9 +266,9 @@ export class ReadAhead {
     signal: AbortSignal | undefined,
   ): Promise<Block> {
     const [block, last] = await Promise.all([
-      this.#blocks.load(ordinal, signal),
+      this.#blocks.load(ordinal, signal, this.isBulk),
       // This one may have the version: whoever does come to the next asks again, and is told what is wrong with it.
-      needsNext ? this.#blocks.load(ordinal + 1, signal).catch(() => undefined) : undefined,
+      needsNext ? this.#blocks.load(ordinal + 1, signal, this.isBulk).catch(() => undefined) : undefined,
     ]);
     this.#hold(ordinal, ordinal + (needsNext ? 2 : 1), EMPTY_BYTES);
     this.#last = last;

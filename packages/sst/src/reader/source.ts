@@ -2,8 +2,11 @@
 
 /** Reads parts of one immutable file. Calls may run at the same time. */
 export interface SstSource {
-  /** Returns exactly `length` bytes from `offset`; the reader keeps views of them. Rejects where there are fewer. */
-  read(offset: number, length: number, signal?: AbortSignal): Promise<Uint8Array>;
+  /**
+   * Returns exactly `length` bytes from `offset`; the reader keeps views of them. Rejects where there are fewer. A read that `isBulk` is one of
+   * many of its caller: where reads queue, others may go first.
+   */
+  read(offset: number, length: number, signal?: AbortSignal, isBulk?: boolean): Promise<Uint8Array>;
   /** As {@link read} where that costs so little that it may as well be done again, as from a local disk; else `undefined`, at once if it can tell. */
   readNear?(
     offset: number,

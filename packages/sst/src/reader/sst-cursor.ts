@@ -184,6 +184,11 @@ export class SstCursor implements BlockCursor {
     return this.#waiting && !this.#isPassing && this.#index.isAbove(this.#wishOrdinal, key);
   }
 
+  /** Tells whether it is blocked on a block that begins at or below `key`, while the next one begins above. Reads no further part of the index, and says no where that would take one. */
+  awaitsAround(key: Uint8Array): boolean {
+    return this.#waiting && !this.#isPassing && this.#index.isAround(this.#wishOrdinal, key);
+  }
+
   seekFirst(): Step {
     return this.#arrive(this.#firstBlock, FIRST);
   }
@@ -272,7 +277,7 @@ export class SstCursor implements BlockCursor {
     if (peeked !== undefined) return peeked;
     const [ordinal, key] = [this.#wishOrdinal, this.#wishKey];
     const isInBlock = this.#waiting && !this.#index.nextBeginsWith(ordinal, key);
-    const reading = isInBlock ? this.#blocks.readPassing(ordinal, signal) : undefined;
+    const reading = isInBlock ? this.#blocks.readPassing(ordinal, signal, this.#ahead.isBulk) : undefined;
     let stored: Uint8Array | undefined;
     this.#loads += 1;
     try {
@@ -306,6 +311,11 @@ export class SstCursor implements BlockCursor {
     if (this.#loads > 0 || other.#memory !== undefined) return undefined;
     this.#enter(ordinal, block);
     return this.#arrive(ordinal, this.#wish);
+  }
+
+  /** Has the source told that its reads of single blocks are bulk, until the cursor is released: for one of many that one caller loads at once. */
+  markBulk(): void {
+    this.#ahead.isBulk = true;
   }
 
   /** Lets it hold and ask for so many bytes at most, half of them in one read, until the cursor is released: for one of many that are merged. With `within`, which is borrowed as long, it reads no more than a block ahead beyond those keys. */

@@ -119,11 +119,12 @@ export async function readExactly(
   length: number,
   name: string,
   signal: AbortSignal | undefined,
+  isBulk = false,
 ): Promise<Uint8Array> {
   throwIfAborted(signal);
   let bytes: Uint8Array;
   try {
-    bytes = await source.read(offset, length, signal);
+    bytes = await source.read(offset, length, signal, isBulk);
   } catch (error) {
     // A source says that it was aborted in words of its own.
     throwIfAborted(signal);

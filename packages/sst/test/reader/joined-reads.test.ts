@@ -2,7 +2,7 @@
 import { ClorthoError, encodeUtf8 } from '@clortho/base';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encodeSst, PUT, type Row, Sst } from '../../src/index.ts';
+import { encodeSst, PUT, type Row, Sst, type SstSource } from '../../src/index.ts';
 import { mapCache, sourceOf } from '../support/sources.ts';
 
 const BLOCKS = 40;
@@ -106,4 +106,36 @@ it('a block that came to the cache meanwhile stays the one that is there', async
   const [first] = blocks.values();
   sst.warm(bytes);
   expect([...blocks.values()]).toContain(first);
+});
+
+it('a read is bulk only if it is for all who share it', async () => {
+  const told: unknown[] = [];
+  const source: SstSource = {
+    async read(offset, length, _, isBulk) {
+      told.push(isBulk);
+      return bytes.subarray(offset, offset + length);
+    },
+  };
+  const cache = { cache: mapCache(), file: 0 };
+  const sst = await Sst.open(source, { size: bytes.length, cache, readAheadBytesMax: READ_BYTES_MAX });
+  const load = (row: number, isBulk: boolean): Promise<unknown> => {
+    const cursor = sst.cursor();
+    cursor.seek((rows[row] as Row).key);
+    if (isBulk) cursor.markBulk();
+    return cursor.load();
+  };
+  told.length = 0;
+  await Promise.all([load(1, true), load(2, true), load(5, true), load(6, false)]);
+  expect(told).toEqual([true, false]);
+});
+
+it('a cursor tells which keys belong to the block that it waits for', async () => {
+  const { sst } = await newScene();
+  for (const row of rows) {
+    const cursor = sst.cursor();
+    cursor.seek(row.key);
+    expect(rows.filter(({ key }) => cursor.awaitsAround(key))).toEqual([row]);
+    await cursor.load();
+    expect(cursor.awaitsAround(row.key)).toBe(false);
+  }
 });
