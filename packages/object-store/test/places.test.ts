@@ -2,7 +2,7 @@
 import { virtualClock } from '@clortho/testkit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { places } from '../src/backend/places.ts';
+import { NO_GET, places } from '../src/backend/places.ts';
 
 test('slow requests of one lane leave half of the places to quick ones of the other', async () => {
   const clock = virtualClock();
@@ -82,6 +82,17 @@ test('lanes whose requests hang leave places to others, and take them when those
   expect(await clock.advanceUntil(quick, 15)).toBe(true);
   await clock.advance(1);
   expect(begun).toEqual({ quick: 64, hanging: 64 });
-  expect(await clock.advanceUntil(requests('late', 8, 10), 15)).toBe(true);
+  expect(await clock.advanceUntil(requests('late', 7, 10), 15)).toBe(true);
   expect(await clock.advanceUntil(hanging, 20_000)).toBe(true);
+});
+
+test('writes go on while the gets of all lanes hang', async () => {
+  const clock = virtualClock();
+  const inPlace = places(72);
+  const gets = ['bulk', '', 'merge'].flatMap((lane) =>
+    Array.from({ length: 100 }, () => inPlace(lane, () => clock.sleep(1000), undefined)),
+  );
+  const puts = Array.from({ length: 3 }, () => inPlace(NO_GET, () => clock.sleep(10), undefined));
+  expect(await clock.advanceUntil(Promise.all(puts), 35)).toBe(true);
+  expect(await clock.advanceUntil(Promise.all(gets), 5000)).toBe(true);
 });

@@ -11,6 +11,7 @@
  *   Lanes that have equally many take turns.
  * - A lane takes a place while it has fewer than eight times as many as are free, so one whose requests hang leaves a ninth to the others
  *   (Choudhury and Hahne, "Dynamic Queue Length Thresholds for Shared-Memory Packet Switches", 1998).
+ * - Of more than eight places, gets never take the last one, in however many lanes they hang.
  */
 import { throwIfAborted, WaitingLine } from '@clortho/base';
 
@@ -31,14 +32,17 @@ class Requests {
   /** When it began, or last gave up a place. */
   turn: number;
   readonly waiting = new WaitingLine();
+  /** How many free places it leaves to others in any case. */
+  readonly #spared: number;
 
-  constructor(turn: number) {
+  constructor(turn: number, spared: number) {
+    this.#spared = spared;
     this.turn = turn;
   }
 
   /** Tells whether it may have one of so many free places. */
   mayTake(free: number): boolean {
-    return this.placed < PLACED_PER_FREE * free;
+    return this.placed < PLACED_PER_FREE * (free - this.#spared);
   }
 
   /** Gives a place to the first that waits; there is one. */
@@ -56,14 +60,18 @@ export function places(count: number): InPlace {
   let turns = 0;
   const handOn = (): void => {
     free += 1;
-    for (let next = neediest(lanes.values()); next?.mayTake(free) === true; next = neediest(lanes.values())) {
+    for (
+      let next = neediest(lanes.values(), free);
+      next !== undefined;
+      next = neediest(lanes.values(), free)
+    ) {
       free -= 1;
       next.admit();
     }
   };
   return async (lane, task, signal) => {
     throwIfAborted(signal);
-    const own = lanes.get(lane) ?? new Requests(++turns);
+    const own = lanes.get(lane) ?? new Requests(++turns, lane !== NO_GET && count > PLACED_PER_FREE ? 1 : 0);
     lanes.set(lane, own);
     const isFree = own.mayTake(free);
     if (isFree) {
@@ -85,10 +93,10 @@ export function places(count: number): InPlace {
   };
 }
 
-function neediest(lanes: Iterable<Requests>): Requests | undefined {
+function neediest(lanes: Iterable<Requests>, free: number): Requests | undefined {
   let best: Requests | undefined;
   for (const lane of lanes) {
-    if (lane.waiting.length === 0) continue;
+    if (lane.waiting.length === 0 || !lane.mayTake(free)) continue;
     if (best === undefined || (lane.placed - best.placed || lane.turn - best.turn) < 0) best = lane;
   }
   return best;
