@@ -32,7 +32,7 @@ export class Running {
 /** Lookups that wait for the same. */
 export interface Group {
   readonly waiting: readonly Running[];
-  /** It is one, without riders, and none waits for a block next to its own. */
+  /** It is one, and none waits for a block next to its own. */
   readonly isAlone: boolean;
   /** The group before it waits for the block before its own. */
   readonly isAdjacent: boolean;
@@ -54,11 +54,7 @@ export function byLoad(blocked: readonly Running[]): Group[] {
       .sort(([left], [right]) => left - right)
       .map(([block, waiting]) => ({
         waiting,
-        isAlone:
-          waiting.length === 1 &&
-          waiting[0]?.riderKeys.length === 0 &&
-          !blocks.has(block - 1) &&
-          !blocks.has(block + 1),
+        isAlone: waiting.length === 1 && !blocks.has(block - 1) && !blocks.has(block + 1),
         isAdjacent: blocks.has(block - 1),
       })),
   );
@@ -72,6 +68,8 @@ export async function loadGroups(
 ): Promise<void> {
   if (groups.length > FEW_LOADS)
     for (const { waiting } of groups) for (const { lookup } of waiting) lookup.markBulk();
+  const run = (group: Group): Promise<void> => loadGroup(group, signal).then(() => goOn(group));
+  if (groups.length <= GETS_IN_FLIGHT_MAX) return allEnded(groups.map(run));
   const room = budget(GETS_IN_FLIGHT_MAX);
   const errors: unknown[] = [];
   const end = (): void => room.give(1);
@@ -84,12 +82,7 @@ export async function loadGroups(
     const wait = room.take(neighbours.length);
     if (wait !== undefined) await wait;
     if (errors.length > 0) break;
-    for (const group of neighbours)
-      loads.push(
-        loadGroup(group, signal)
-          .then(() => goOn(group))
-          .then(end, fail),
-      );
+    for (const group of neighbours) loads.push(run(group).then(end, fail));
   }
   await Promise.all(loads);
   if (errors.length > 0) throw errors[0];

@@ -3,7 +3,7 @@
  *
  * Keys are taken as they come: of many, most find their blocks in memory by then. Where blocks have to be loaded again instead, the keys that are left are sorted.
  *
- * Keys that come right behind one that waits for their block of Current are its riders: they are not begun before that is there. Then memory answers most of them,
+ * Keys that come right behind two that wait for their block of Current are riders: they are not begun before that is there. Then memory answers most of them,
  * for a third of what a lookup costs that waits, and so a round can have many more.
  *
  * Invariants:
@@ -19,7 +19,7 @@ import type { Turns } from './turns.ts';
 
 /** To ask for a block and decode it takes as long as so many lookups in memory, at least. */
 const KEYS_PER_LOAD = 32;
-/** So many lookups wait at a time. */
+/** So many lookups wait at a time, beside riders that turn out to need another block. */
 const BLOCKED_MAX = 1000;
 /** A round has as many riders at first, and up to so many while few of them turn out to wait for other blocks. */
 const RIDERS_MAX = 16 * BLOCKED_MAX;
@@ -120,7 +120,7 @@ export class Lookups<T> {
 
   /** Takes in a key. Returns what to wait for before the next. */
   #add(key: Uint8Array, place: number): Promise<void> | undefined {
-    const host = this.#blocked.at(-1);
+    const host = this.#host();
     if (host !== undefined && this.#takesRiders(host) && host.lookup.awaitsAround(key)) {
       this.#riders += 1;
       host.riderKeys.push(key);
@@ -129,6 +129,12 @@ export class Lookups<T> {
     }
     const pause = this.#begin(key, place, undefined);
     return this.#blocked.length < BLOCKED_MAX ? pause : Promise.resolve(pause).then(() => this.#finish());
+  }
+
+  /** Returns the last that came to wait, if it is not alone with its block: then that is decoded anyway, whether or not riders need it. */
+  #host(): Running | undefined {
+    const [before, last] = [this.#blocked.at(-2)?.lookup, this.#blocked.at(-1)];
+    return before?.file === last?.lookup.file && before?.block === last?.lookup.block ? last : undefined;
   }
 
   /** A rider that is in another file, as operands are, takes a round and a request more: far away, only where that saves many rounds. */

@@ -109,6 +109,7 @@ export class RangeScan {
   readonly #matching: MatchingRows | undefined;
   /** The rows of the next chunk at most. */
   #rowsMax: number;
+  #isTakenSingly = false;
   #view: StoreView;
   #hasEntered = false;
   #rest: KeyInterval;
@@ -173,6 +174,7 @@ export class RangeScan {
 
   /** Hears that the rows which it has just returned are taken one by one. */
   noteSingly(rows: GatheredRows): void {
+    this.#isTakenSingly = true;
     this.#context.turns.noteRows(rows.length);
   }
 
@@ -223,9 +225,10 @@ export class RangeScan {
     }
   }
 
-  /** Returns how many rows may be handed out at once: every busy store does that once in a turn at least. */
+  /** Returns how many rows may be handed out at once: every busy store does that once in a turn at least. Chunks stay whole: small ones cost as much. */
   #rowsNow(): number {
-    return Math.min(Math.ceil(this.#context.turns.shareOf(CHUNK_ROWS)), this.#left);
+    const rows = this.#isTakenSingly ? Math.ceil(this.#context.turns.shareOf(CHUNK_ROWS)) : CHUNK_ROWS;
+    return Math.min(rows, this.#left);
   }
 
   /** Goes back to behind the last row that was returned, on a view that has all files; throws `error` if that is not worth it. */

@@ -54,3 +54,13 @@ it('leave a whole turn to the one that is busy if they read little', async () =>
   await Promise.all(others);
   expect(turnMs).toBeGreaterThan(0.8);
 });
+
+it('hand out whole chunks however many are busy', async () => {
+  const [stores, turnMsOf] = await newScene();
+  const beside = turnMsOf(stores.slice(1), gets);
+  await systemClock.sleep(0);
+  let chunks = 0;
+  for await (const _ of (stores[0] as Store).scan({ limit: ROWS }).chunks()) chunks += 1;
+  await beside;
+  expect(chunks).toBeLessThan(8);
+});

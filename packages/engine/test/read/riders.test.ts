@@ -47,6 +47,16 @@ it('read a block on this machine once, though no cache wants it', async () => {
   expect((await store.stats()).objects.gets - before).toBe(1);
 });
 
+it('leave a key alone with its block if its neighbour needs none', async () => {
+  const backends = await storeOf(keysOf(100));
+  const objects = { ...hookedObjects(backends.objects, () => undefined), isLocal: true };
+  await using store = await open('memory:', { ...quiet, ...backends, objects, cacheBytes: 0 });
+  const absent = `${keyOf(0)}/absent`;
+  await store.get(absent);
+  expect((await store.getMany([keyOf(0), absent])).map(text)).toEqual([keyOf(0), undefined]);
+  expect((await store.stats()).blockCache.loads).toBe(0);
+});
+
 it('of a small call wait for no block that is not theirs', async () => {
   const keys = keysOf(100);
   const backends = await storeOf(keys, [keyOf(50)]);
