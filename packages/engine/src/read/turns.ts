@@ -210,10 +210,13 @@ export class Turns {
   }
 
   async #end(): Promise<void> {
-    await this.#clock.sleep(0);
-    if (this.#isBusy) this.#loop.busy -= 1;
-    this.#isBusy = false;
-    this.#turn = undefined;
-    this.#keys = KEYS_PER_LOOK;
+    try {
+      await this.#clock.sleep(0);
+    } finally {
+      if (this.#isBusy) this.#loop.busy -= 1;
+      this.#isBusy = false;
+      this.#turn = undefined;
+      this.#keys = KEYS_PER_LOOK;
+    }
   }
 }

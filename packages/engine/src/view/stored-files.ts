@@ -160,6 +160,7 @@ export class StoredFiles {
     offset: number,
     length: number,
     signal?: AbortSignal,
+    isBulk = false,
   ): Promise<Uint8Array | undefined> | undefined {
     const { disk, isOwn } = this.#context;
     if (file.content !== undefined || this.#leaving.has(file.id)) return undefined;
@@ -167,9 +168,9 @@ export class StoredFiles {
     // One that takes nothing in would lack most, and requests for what it lacks would not be joined any more.
     if (disk?.stats().state === 'on')
       return disk.get(this.#cached(file), offset, length, { willRead: true, allocate, signal });
-    return this.isLocal
-      ? this.#get(file.id, offset, length, signal, isOwn === true ? { allocate } : {})
-      : undefined;
+    if (!this.isLocal) return undefined;
+    const lane = isBulk ? BULK_LANE : undefined;
+    return this.#get(file.id, offset, length, signal, isOwn === true ? { lane, allocate } : { lane });
   }
 
   /** As {@link readNear}, at once, if that takes no waiting. */

@@ -519,9 +519,9 @@ export class Tables implements Shareholder {
         onRead?.();
         return files.read(file, offset, length, signal, isBulk);
       },
-      readNear: (offset, length, signal) => {
+      readNear: (offset, length, signal, isBulk) => {
         onRead?.();
-        return files.readNear(file, offset, length, signal);
+        return files.readNear(file, offset, length, signal, isBulk);
       },
       peek: (offset, length) => {
         const found = files.peek(file, offset, length);

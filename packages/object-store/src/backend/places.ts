@@ -9,7 +9,7 @@
  * - A lane is in order of arrival.
  * - A place that becomes free goes to the lane that has the fewest: full lanes have equal shares, however long their requests take.
  *   Lanes that have equally many take turns.
- * - A lane takes a place while it has fewer than eight times as many as are free, so one whose requests hang leaves a ninth to the others
+ * - A lane takes a place while it has fewer than eight times as many as are free, so of many, one whose requests hang leaves a ninth to the others
  *   (Choudhury and Hahne, "Dynamic Queue Length Thresholds for Shared-Memory Packet Switches", 1998).
  * - Of more than eight places, gets never take the last one, in however many lanes they hang.
  */

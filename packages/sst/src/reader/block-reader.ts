@@ -117,7 +117,7 @@ export class BlockReader {
     if (this.isWanted(ordinal)) return undefined;
     const { index } = this.#tail;
     const offset = index.offsetAt(ordinal);
-    const reading = this.#source.readNear(offset, index.endAt(ordinal) - offset, signal);
+    const reading = this.#source.readNear(offset, index.endAt(ordinal) - offset, signal, isBulk);
     return reading && abortable(reading, signal);
   }
 

@@ -12,6 +12,7 @@ export interface SstSource {
     offset: number,
     length: number,
     signal?: AbortSignal,
+    isBulk?: boolean,
   ): Promise<Uint8Array | undefined> | undefined;
   /** As {@link read}, at once, where that takes no waiting; else `undefined`. */
   peek?(offset: number, length: number): Uint8Array | undefined;
