@@ -116,3 +116,4 @@ export type {
   VerifyProgress,
   VerifyReport,
 } from './verify/verify-report.ts';
+export type { RaceStats } from './view/races.ts';

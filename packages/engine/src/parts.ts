@@ -25,6 +25,7 @@ import { BackPressure } from './commit/back-pressure.ts';
 import { Committer } from './commit/committer.ts';
 import { HeadRoom } from './commit/head-room.ts';
 import { finishesWithin } from './finishes-within.ts';
+import { ignoreExpected } from './ignore-expected.ts';
 import { GarbageCollector } from './maintenance/collect-garbage.ts';
 import { Compactor } from './maintenance/compactor.ts';
 import { EVERYTHING, TimeCloser } from './maintenance/time-closer.ts';
@@ -229,6 +230,7 @@ export class Parts {
       compaction: this.compactor.stats(),
       queued: this.committer.queued,
       backPressure: this.#pressure.stats,
+      races: keeper.races.stats,
     };
   }
 
@@ -332,8 +334,4 @@ function countedSince<Counters extends object>(now: Counters, before: Counters):
   return Object.fromEntries(
     Object.entries(now).map(([name, count]) => [name, (count as number) - (earlier[name] ?? 0)]),
   ) as Counters;
-}
-
-function ignoreExpected(error: unknown): void {
-  if (!isClorthoError(error)) throw error;
 }

@@ -12,6 +12,7 @@ import type { CompactionStats } from './maintenance/compaction-stats.ts';
 import type { LatencyStats } from './metrics/metrics.ts';
 import type { TimeMode } from './options.ts';
 import { type Amplification, type SpaceStats, spaceStats } from './space-stats.ts';
+import type { RaceStats } from './view/races.ts';
 import type { StoreView } from './view/store-view.ts';
 import type { Tables } from './view/tables.ts';
 
@@ -94,6 +95,7 @@ export interface StoreStats {
   readonly pending: Debt;
   readonly queued: { readonly batches: number; readonly bytes: number };
   readonly backPressure: BackPressureStats;
+  readonly races: RaceStats;
 }
 
 /** What statistics say of a view. */

@@ -84,5 +84,6 @@ export {
   VanishedSegment,
 } from './shard-state.ts';
 export { SPLIT_KEY_BYTES_MAX, splitShard, type VersionedShardMap } from './split-shard.ts';
+export { decodeStarving, encodeStarving, STARVING_KEY, type StarvingChange } from './starving.ts';
 export { swapHeads } from './swap-heads.ts';
 export { type NewObject, uploadHedge, uploadObject } from './upload.ts';

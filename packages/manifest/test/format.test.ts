@@ -6,6 +6,7 @@ import type { Head } from '../src/head.ts';
 import { encodePinObject, encodePins, PIN_RECORD, PINS_RECORD } from '../src/pins.ts';
 import { decodeRecord, type RecordKind, recordVersion } from '../src/record.ts';
 import { encodeShardMap, newShardMap, SHARD_MAP_RECORD } from '../src/shard-map.ts';
+import { encodeStarving, STARVING_RECORD } from '../src/starving.ts';
 import { entryOf } from './support/entries.ts';
 
 const commit = 1_700_000_000_000_001;
@@ -76,6 +77,7 @@ describe('the tables in FORMAT.md', () => {
     ['## Checkpoint segment, CLck', SEGMENT_RECORD, encodeSegment('demo', 0, segment)],
     ['## Shard map, CLmp', SHARD_MAP_RECORD, encodeShardMap('demo', newShardMap([]))],
     ['## Pins, CLpn', PINS_RECORD, encodePins(pins)],
+    ['## Starving changes, CLsv', STARVING_RECORD, encodeStarving([])],
   ])('have every field of %s', (title, kind, bytes) => {
     expect(page).toContain(title);
     expect(recordVersion(bytes)).toBe(1);

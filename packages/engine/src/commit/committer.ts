@@ -20,14 +20,14 @@ import type { WriteResult } from '../api.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { noteCommit } from '../metrics/observed-write.ts';
 import { Pace } from '../pace.ts';
-import { backOff, lostRaces, RACES_AT_ONCE, RACES_MAX } from '../races.ts';
+import { LOST, RACES_AT_ONCE } from '../view/races.ts';
 import { Answers } from './answers.ts';
 import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';
 import { CatchUp } from './catch-up.ts';
 import { CommitQueue } from './commit-queue.ts';
 import type { EncodedRows } from './encode-rows.ts';
 import { type CommitRequest, isWaitedFor, notCommitted, type Pending, withoutAborted } from './pending.ts';
-import { Swapper, type SwapperContext } from './swapper.ts';
+import { Swapper, type SwapperContext, shardsOf } from './swapper.ts';
 import { type Upload, Uploader, type UploaderContext } from './uploader.ts';
 
 /** What the commit path needs. */
@@ -220,32 +220,37 @@ export class Committer {
   ): Promise<void> {
     const { keeper, metrics } = this.#context;
     const token = mintToken(this.#random);
-    let race = 0;
+    let uploads: readonly Upload[] = [];
+    let left = group;
+    let races = 0;
     let catchUp: CatchUp | undefined;
-    try {
-      let uploads = await uploaded;
+    const attempt = async (lost: number): Promise<undefined | typeof LOST> => {
+      races = lost;
+      if (lost > RACES_AT_ONCE) catchUp ??= new CatchUp();
       for (; ; await keeper.refresh()) {
-        const left = withoutAborted(group);
-        if (left.length === 0) return;
+        left = withoutAborted(group);
         for (const pending of left) pending.isSent = true;
-        if (left.length < group.length) return await this.#commitRest(left, beganMs);
+        if (left.length < group.length) return undefined;
         uploads = await this.#uploader.fit(group, uploads, keeper.view);
         const result = await this.#swapper.tryCommit(group, uploads, token, catchUp);
         if (result === 'behind') continue;
-        if (result !== undefined) {
-          for (const { batch } of group) batch.done();
-          this.#answers.give(group, result);
-          noteCommit(metrics, { beganMs, batches: group.length, uploads, races: race });
-          return;
-        }
-        if (race >= RACES_MAX) throw lostRaces('the commit');
-        await backOff(this.#context.manifest, race);
-        if (race >= RACES_AT_ONCE) catchUp ??= new CatchUp();
-        race += 1;
+        if (result === undefined) return LOST;
+        for (const { batch } of group) batch.done();
+        // At once: a change that has starved goes on to say that it does no more, and must not be abandoned meanwhile.
+        this.#underway.delete(group);
+        this.#answers.give(group, result);
+        noteCommit(metrics, { beganMs, batches: group.length, uploads, races });
+        return undefined;
       }
+    };
+    try {
+      uploads = await uploaded;
+      const shards = (): Set<number> => shardsOf(group, uploads, keeper.view);
+      await keeper.races.run({ name: 'the commit', shards, attempt });
+      if (left.length > 0 && left.length < group.length) await this.#commitRest(left, beganMs);
     } catch (error) {
       for (const pending of group) pending.reject(error);
-      noteCommit(metrics, { beganMs, batches: group.length, uploads: [], races: race, error });
+      noteCommit(metrics, { beganMs, batches: group.length, uploads: [], races, error });
     } finally {
       this.#underway.delete(group);
     }

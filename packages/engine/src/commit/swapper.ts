@@ -73,8 +73,8 @@ export class Swapper {
   ): Promise<WriteResult | undefined | 'behind'> {
     const { keeper, manifest } = this.#context;
     const { view } = keeper;
-    const { condition, reads } = group[0] as Pending;
-    const shards = new Set([...uploads.map(({ file }) => file.place.shard), ...(reads?.(view) ?? [])]);
+    const { condition } = group[0] as Pending;
+    const shards = shardsOf(group, uploads, view);
     // A batch of range deletes over nothing changes nothing: it happens at the last commit.
     const isEmpty = uploads.length === 0;
     if (condition === undefined) {
@@ -197,6 +197,15 @@ export class Swapper {
       `the timestamp is not above what was committed or read: timestamp=${named} settled=${settled}`,
     );
   }
+}
+
+/** Returns the shards that a group writes to, or depends on. */
+export function shardsOf(
+  group: readonly Pending[],
+  uploads: readonly Upload[],
+  view: StoreView,
+): Set<number> {
+  return new Set([...uploads.map(({ file }) => file.place.shard), ...(group[0]?.reads?.(view) ?? [])]);
 }
 
 function stateAt(view: StoreView, shard: number): ShardState {

@@ -1,6 +1,6 @@
 /** Administrative changes of several shards at once: closing times, moving horizons. */
 import { type HeadPatch, type ManifestContext, mintToken, type ShardState } from '@clortho/manifest';
-import { backOff, lostRaces, RACES_MAX } from '../races.ts';
+import { LOST } from '../view/races.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 
@@ -19,25 +19,24 @@ export async function changeShards(
   keeper: ViewKeeper,
   patchOf: (state: ShardState) => HeadPatch | undefined,
 ): Promise<StoreView> {
-  for (let race = 0; race < RACES_MAX; race += 1) {
-    const token = mintToken(manifest.random);
-    const edit = { token, timestamp: 0, added: [], removed: [] };
+  let isTogether = true;
+  const shards = (): number[] => {
     const behind = keeper.view.shards.filter((state) => patchOf(state) !== undefined);
-    const isTogether = race < RACES_TOGETHER;
-    const numbers = (isTogether ? behind : behind.slice(0, 1)).map(({ head }) => head.shard);
+    return (isTogether ? behind : behind.slice(0, 1)).map(({ head }) => head.shard);
+  };
+  /** Tells whether that was all. */
+  const attempt = async (lost: number): Promise<boolean | typeof LOST> => {
+    if (lost >= RACES_TOGETHER) isTogether = false;
+    const edit = { token: mintToken(manifest.random), timestamp: 0, added: [], removed: [] };
+    const numbers = shards();
     const isDone = await keeper.tryChange(numbers, (view) =>
       view.shards.flatMap((state) => {
         const patch = isTogether || numbers.includes(state.head.shard) ? patchOf(state) : undefined;
         return patch === undefined ? [] : [{ state, edit, patch }];
       }),
     );
-    if (isDone && (isTogether || behind.length === 0)) return keeper.view;
-    if (isDone) {
-      race = RACES_TOGETHER - 1;
-      continue;
-    }
-    await backOff(manifest, race);
-    await keeper.refresh();
-  }
-  throw lostRaces('a change of the shards');
+    return isDone ? isTogether || numbers.length === 0 : LOST;
+  };
+  for (;;)
+    if (await keeper.races.run({ name: 'a change of the shards', shards, attempt })) return keeper.view;
 }

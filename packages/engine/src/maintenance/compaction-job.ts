@@ -44,7 +44,7 @@ import { fileEntryOf } from '../commit/file-entry-of.ts';
 import type { HeadRoom } from '../commit/head-room.ts';
 import type { Tuning } from '../options.ts';
 import { copyInTurns } from '../pace.ts';
-import { lostRaces, RACES_MAX } from '../races.ts';
+import { LOST } from '../view/races.ts';
 import { stateOfShard } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
 import { Succession } from '../view/succession.ts';
@@ -222,7 +222,7 @@ export async function changeFiles(
 }
 
 /** Puts the outputs in place of what the plan takes away, and returns them as they stand there; `undefined` if it was not valid any more. */
-async function commitPlan(
+function commitPlan(
   context: JobContext,
   planned: ShardState,
   { record }: Family,
@@ -236,7 +236,7 @@ async function commitPlan(
   const before = filesIn(planned, record.number, tiers.keys());
   const replacementIn = (state: ShardState): Replacement<FileEntry> | undefined =>
     replacementOf(plan, before, filesIn(state, record.number, tiers.keys()));
-  for (let race = 0; race < RACES_MAX; race += 1) {
+  const attempt = async (): Promise<readonly FileEntry[] | undefined | typeof LOST> => {
     const known = stateOfShard(keeper.view, shard);
     if (known === undefined || replacementIn(known) === undefined) return undefined;
     // To write outputs again may take long: not in a turn that commits wait for.
@@ -263,10 +263,10 @@ async function commitPlan(
         },
       ];
     });
-    if (isDone) return isValid ? added : undefined;
-    await keeper.refresh();
-  }
-  throw lostRaces('a compaction');
+    if (!isDone) return LOST;
+    return isValid ? added : undefined;
+  };
+  return keeper.races.run({ name: 'a compaction', shards: () => [shard], attempt });
 }
 
 /**

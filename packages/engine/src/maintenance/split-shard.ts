@@ -1,12 +1,13 @@
 /** Splitting a shard of an open store: the protocol is in `@clortho/manifest`, here it meets the view. */
-import { ClorthoError, compareBytes, isClorthoError } from '@clortho/base';
+import { ClorthoError, compareBytes } from '@clortho/base';
 import {
   type ManifestContext,
   type ShardMap,
   SPLIT_KEY_BYTES_MAX,
   splitShard as splitHead,
 } from '@clortho/manifest';
-import { backOff, lostRaces, RACES_MAX } from '../races.ts';
+import { ignoreExpected } from '../ignore-expected.ts';
+import { LOST } from '../view/races.ts';
 import { shardInterval, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 
@@ -41,24 +42,24 @@ export async function splitShard(
   }
   // Turns are remembered for every number that has had one.
   if (stateOfShard(keeper.view, shard) === undefined) checkSplit((await keeper.readMap()).map, shard, key);
-  const trySplit = async (): Promise<SplitResult | 'lost'> => {
+  const trySplit = async (): Promise<SplitResult | typeof LOST> => {
     const versioned = await keeper.readMap();
     const view = await keeper.refresh();
     const state = stateOfShard(view, shard);
     checkSplit(versioned.map, shard, key);
-    if (state === undefined) return 'lost';
+    if (state === undefined) return LOST;
     send();
     const outcome = await splitHead(manifest, versioned, state, key);
+    if (outcome === 'lost') return LOST;
     // It is split, whether or not that can be seen here at once. The next change of the shard would be lost.
-    if (outcome !== 'lost') await keeper.refresh().catch(ignoreExpected);
+    await keeper.refresh().catch(ignoreExpected);
     return outcome;
   };
-  for (let race = 0; race < RACES_MAX; race += 1) {
-    const outcome = await keeper.inTurn([shard], trySplit);
-    if (outcome !== 'lost') return outcome;
-    await backOff(manifest, race);
-  }
-  throw lostRaces(`the split of shard ${shard}`);
+  return keeper.races.run({
+    name: `the split of shard ${shard}`,
+    shards: () => [shard],
+    attempt: () => keeper.inTurn([shard], trySplit),
+  });
 }
 
 function checkSplit(map: ShardMap, shard: number, key: Uint8Array): void {
@@ -78,8 +79,4 @@ function checkSplit(map: ShardMap, shard: number, key: Uint8Array): void {
   if (problem === undefined) return;
   const facts = `shard=${shard} shards=${map.shards.length} keyBytes=${key.length}`;
   throw new ClorthoError('CLORTHO_INVALID', `${problem}: ${facts}`);
-}
-
-function ignoreExpected(error: unknown): void {
-  if (!isClorthoError(error)) throw error;
 }

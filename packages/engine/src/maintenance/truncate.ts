@@ -20,8 +20,8 @@ import {
 } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
-import { lostRaces, RACES_MAX } from '../races.ts';
 import { type Held, type HeldReader, pinnedTimes } from '../snapshot/held.ts';
+import { LOST } from '../view/races.ts';
 import { type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { changeShards } from './change-shards.ts';
@@ -108,14 +108,14 @@ function unshared({ shards }: StoreView, files: readonly FileEntry[]): readonly 
  * Removes the History files of a shard that no readable time needs. The horizons are those of `head`, which was there before
  * the pins were read: one that has moved since may have passed a pin that was made since.
  */
-async function dropInShard(
+function dropInShard(
   { manifest, keeper }: TruncateContext,
   head: Head,
   held: Held,
   numbers: readonly number[],
 ): Promise<readonly FileEntry[]> {
   const pins = pinnedTimes(held, head.shard);
-  for (let race = 0; race < RACES_MAX; race += 1) {
+  const attempt = async (): Promise<readonly FileEntry[] | typeof LOST> => {
     let files: readonly FileEntry[] = [];
     const isDone = await keeper.tryChange([head.shard], (view) => {
       const state = stateOfShard(view, head.shard);
@@ -124,10 +124,9 @@ async function dropInShard(
       const edit = { token: mintToken(manifest.random), timestamp: 0, added: [], removed: files };
       return files.length === 0 ? [] : [{ state, edit }];
     });
-    if (isDone) return files;
-    await keeper.refresh();
-  }
-  throw lostRaces('dropping history');
+    return isDone ? files : LOST;
+  };
+  return keeper.races.run({ name: 'dropping history', shards: () => [head.shard], attempt });
 }
 
 function unreadable(

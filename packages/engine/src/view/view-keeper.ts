@@ -31,6 +31,7 @@ import type { CommitToken } from '../api.ts';
 import { SharedRounds } from '../shared-rounds.ts';
 import { OldHeads } from './old-heads.ts';
 import { OwnCommit } from './own-commit.ts';
+import { Races } from './races.ts';
 import { outrun, RESTARTS_MAX } from './restarts.ts';
 import { joinStates, type StoreView, stateOfShard } from './store-view.ts';
 
@@ -55,6 +56,8 @@ export type ViewListener = (before: StoreView, after: StoreView) => void;
 export class ViewKeeper {
   /** Whoever commits says when. */
   readonly ownCommit: OwnCommit = new OwnCommit();
+  /** Every change of heads is run by this. */
+  readonly races: Races;
   readonly #context: ManifestContext;
   readonly #store: string;
   readonly #listeners = new Set<ViewListener>();
@@ -84,6 +87,7 @@ export class ViewKeeper {
   private constructor(context: ManifestContext, store: string, view: StoreView) {
     this.#context = context;
     this.#store = store;
+    this.races = new Races(context, () => this.refresh());
     this.#oldHeads = new OldHeads(context);
     this.#view = view;
     this.#readAtMs = context.clock.monotonic();
