@@ -18,6 +18,7 @@ import type { DiskCache } from '@clortho/block-cache';
 import { type ManifestContext } from '@clortho/manifest';
 import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
+import { abortableUntilSent } from './abortable-until-sent.ts';
 import type { Catalog } from './catalog/catalog.ts';
 import type { StoreRecord } from './catalog/record.ts';
 import { closedError } from './closed-error.ts';
@@ -93,6 +94,7 @@ export class Parts {
   readonly #heads: HeadRoom;
   readonly #stop = new AbortController();
   readonly #refresher: Refresher;
+  readonly #changes = new Set<Promise<unknown>>();
   #refreshing: Promise<void> | undefined;
   /** The catalog lacks a family, and could not be read. */
   #isCatalogBehind = false;
@@ -242,13 +244,14 @@ export class Parts {
     this.#stop.abort();
     this.#pressure.release();
     const unfinished = new Set<string>();
-    const finish = async (part: string, work: Promise<void> | undefined): Promise<void> => {
+    const finish = async (part: string, work: Promise<unknown> | undefined): Promise<void> => {
       unfinished.add(part);
       await work;
       unfinished.delete(part);
     };
     const finished = allEnded([
       finish('commits', this.committer.drain()),
+      finish('changes', Promise.allSettled(this.#changes)),
       finish('compaction', this.compactor.close()),
       finish('pins', this.snapshots.close()),
       finish('folds', manifest.folds?.close()),
@@ -281,6 +284,22 @@ export class Parts {
     } catch (error) {
       const isStopped = this.#stop.signal.aborted && signal?.aborted !== true;
       throw isStopped && isClorthoError(error, 'CLORTHO_ABORTED') ? closedError() : error;
+    }
+  }
+
+  /** Runs a change that its caller, or closing the store, can give up until it calls `send`. From then on, closing waits for it. */
+  async change<T>(
+    signal: AbortSignal | undefined,
+    work: (send: () => void, signal: AbortSignal) => Promise<T>,
+  ): Promise<T> {
+    const running = this.untilClosed(signal, (either) =>
+      abortableUntilSent(either, (send) => work(send, either)),
+    );
+    this.#changes.add(running);
+    try {
+      return await running;
+    } finally {
+      this.#changes.delete(running);
     }
   }
 

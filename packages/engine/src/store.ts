@@ -12,7 +12,6 @@
  */
 import { abortable, ClorthoError, throwIfAborted } from '@clortho/base';
 import { settledTimestamp } from '@clortho/manifest';
-import { abortableUntilSent } from './abortable-until-sent.ts';
 import type {
   Bytes,
   CallOptions,
@@ -242,7 +241,11 @@ export class Store {
     this.#checkWritable();
     checkFamilyName(name);
     checkFamilyOptions(options);
-    const family = await this.#opened.catalog.create(name, ownedFamilyOptions(options));
+    const own = ownedFamilyOptions(options);
+    const family = await this.#parts.change(undefined, (send) => {
+      send();
+      return this.#opened.catalog.create(name, own);
+    });
     return new FamilyHandle(this, family.record.name);
   }
 
@@ -257,9 +260,9 @@ export class Store {
     checkNames(options, 'call');
     const { manifest, keeper, catalog, record } = this.#opened;
     const moment = ownedTime(timestamp);
-    return abortableUntilSent(options.signal, async (send) => {
-      await catalog.refresh(options.signal);
-      const view = await keeper.refresh(options.signal);
+    return this.#parts.change(options.signal, async (send, signal) => {
+      await catalog.refresh(signal);
+      const view = await keeper.refresh(signal);
       const horizon = checkedAsOf(moment, view, record.time, manifest.clock);
       // To close a time is a change, too.
       if (view.shards.some(({ head }) => horizon > settledTimestamp(head))) send();
@@ -304,7 +307,7 @@ export class Store {
     checkNames(options, 'call');
     const { manifest, keeper } = this.#opened;
     const first = ownedKeyBytes(key);
-    return abortableUntilSent(options.signal, (send) => splitShard(manifest, keeper, shard, first, send));
+    return this.#parts.change(options.signal, (send) => splitShard(manifest, keeper, shard, first, send));
   }
 
   /** Returns the tree, the caches and the requests made since the store was opened. Costs no request unless asked to. */
@@ -336,7 +339,7 @@ export class Store {
   }
 
   /**
-   * Finishes what was accepted, stops background work and releases everything. Idempotent.
+   * Finishes the writes that were accepted, and other changes that have begun to be sent; ends all other work and releases everything. Idempotent.
    *
    * @throws {ClorthoError} `CLORTHO_UNAVAILABLE` if that took longer than `closeMsMax`, because a backend does not
    *   answer; it says what was not finished. Calls that were still waiting have failed then.

@@ -8,13 +8,57 @@ import { type Clock, ClorthoError, systemClock } from '@clortho/base';
 import type { RegisterStore } from '@clortho/registers';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { open } from '../src/index.ts';
+import { open, type Store } from '../src/index.ts';
 import { codeOf, messageOf, rowsOf, text } from './support/answers.ts';
 import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
 const quiet = { compaction: 'manual', tuning: { threads: 0 } } as const;
 
+const CHANGES = Object.entries<(store: Store) => Promise<unknown>>({
+  splitShard: (store) => store.splitShard(0, 'm'),
+  truncateHistory: (store) => store.truncateHistory(1),
+  createFamily: (store) => store.createFamily('more'),
+});
+
+/** Returns a store with a row, whose calls of one kind wait at a gate from now on. */
+async function gatedStore(kind: 'read' | 'swap') {
+  const [backends, gate] = [newBackends(), newGate()];
+  let isGated = false;
+  const registers = hookedRegisters(
+    backends.registers,
+    (call, _, when) => isGated && call === kind && when === 'before' && gate.wait(),
+  );
+  const store = await open('memory:', { ...quiet, ...backends, registers });
+  await store.put('k', 'v');
+  isGated = true;
+  return { store, gate, counters: backends.registers.counters };
+}
+
 describe('close', () => {
+  it.each(CHANGES)('waits for a change that was sent: %s', async (_, change) => {
+    const { store, gate } = await gatedStore('swap');
+    const ended: string[] = [];
+    const changing = codeOf(() => change(store)).then((code) => ended.push(code));
+    await gate.reached;
+    const closing = store.close().then(() => ended.push('closed'));
+    await systemClock.sleep(5);
+    gate.open();
+    await Promise.all([changing, closing]);
+    expect(ended).toEqual(['none', 'closed']);
+  });
+
+  it.each(CHANGES.slice(0, 2))('ends a change that was not, which then never is: %s', async (_, change) => {
+    const { store, gate, counters } = await gatedStore('read');
+    const { swaps } = counters;
+    const changing = codeOf(() => change(store));
+    await gate.reached;
+    const closing = store.close();
+    gate.open();
+    await closing;
+    await systemClock.sleep(5);
+    expect([await changing, counters.swaps]).toEqual(['CLORTHO_CLOSED', swaps]);
+  });
+
   it('waits for accepted writes, the queued ones too', async () => {
     const backends = newBackends();
     const gate = newGate();

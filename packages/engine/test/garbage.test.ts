@@ -1,12 +1,20 @@
 /** Garbage collection: deletes what nothing references, and nothing else. */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { ClorthoError, idAtTime, systemClock } from '@clortho/base';
 import { objectKey } from '@clortho/manifest';
 import type { ObjectStore } from '@clortho/object-store';
 import { virtualClock } from '@clortho/testkit';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
-import { type Gate, hookedObjects, newBackends, newGate, objectKeys } from './support/backends.ts';
+import {
+  type Gate,
+  hookedObjects,
+  hookedRegisters,
+  newBackends,
+  newGate,
+  objectKeys,
+} from './support/backends.ts';
 import { withTime } from './support/with-time.ts';
 
 const quiet: OpenOptions = { compaction: 'manual', tuning: { threads: 0, blockBytes: 64, fileBytes: 300 } };
@@ -296,6 +304,38 @@ describe('gc', () => {
     expect(passes).toBeGreaterThan(3);
     expect(await rowsOf(other.scan({ atLeast: 'latest' }))).toHaveLength(15);
     await withTime(clock, Promise.all([merging.close(), other.close()]), 10);
+  });
+
+  it.each([
+    ['warns it by the first', 1500, 1, 'none', 1],
+    ['does not wait for it to hear of the first', 1, 1, 'none', 2],
+    ['never does', 1, 9, 'CLORTHO_CONFLICT', 4],
+  ])('compact() beside two passes of a new handle that %s', async (_, waitMs, times, code, merges) => {
+    const [clock, backends] = [virtualClock(), newBackends()];
+    const options = { ...quiet, ...backends, clock };
+    const collect = async (): Promise<void> => {
+      await clock.sleep(5);
+      await using other = await open('memory:', options);
+      await other.gc();
+      await clock.sleep(waitMs);
+      await other.gc();
+    };
+    const ended: unknown[] = [];
+    const onJob = (message: unknown): void => void ended.push(message);
+    subscribe('clortho:compaction', onJob);
+    onTestFinished(() => void unsubscribe('clortho:compaction', onJob));
+    let collected = 0;
+    let isMerging = false;
+    const registers = hookedRegisters(backends.registers, (call, _keys, when) => {
+      const isFirstSwap = isMerging && call === 'swap' && when === 'before' && collected === ended.length;
+      return isFirstSwap && ++collected <= times && collect();
+    });
+    await using store = await open('memory:', { ...options, registers });
+    for (const value of ['old', 'new'])
+      await store.write(Array.from({ length: 100 }, (_, row) => ({ type: 'put', key: `${row}`, value })));
+    isMerging = true;
+    expect([await codeOf(() => withTime(clock, store.compact(), 5)), ended.length]).toEqual([code, merges]);
+    expect(await rowsOf(store.scan())).toHaveLength(100);
   });
 
   it('deletes nothing while everything is held', async () => {

@@ -4,11 +4,15 @@ import { inputsOf, NOTHING } from '@clortho/compaction';
 import type { FileEntry, ShardState } from '@clortho/manifest';
 import { startsOverFor } from '../view/restarts.ts';
 import { stateOfShard } from '../view/store-view.ts';
+import { OvertakenMerge } from './job-outputs.ts';
 import type { Job, Jobs, JobsContext } from './jobs.ts';
 import { HELD_MS } from './known-pins.ts';
 import { allOf, type Look } from './look.ts';
 import type { Place } from './place.ts';
 import { manualStrategyOf } from './strategies.ts';
+
+/** Each time all the work of a merge is lost. */
+const OVERTAKEN_MAX = 3;
 
 interface Context extends Pick<JobsContext, 'manifest' | 'keeper' | 'catalog' | 'tuning'> {
   readonly isBesideBackground: boolean;
@@ -30,7 +34,7 @@ export async function compactOnDemand(context: Context, jobs: Jobs, signal: Abor
 
 /**
  * Does all there is to do in a place with what was committed before: writers that go on would be followed for ever. Ends with its own
- * jobs, the first error of which it throws; one that meets damage is planned again, as a read starts over.
+ * jobs, the first error of which it throws; one that meets damage is planned again, as a read starts over, and so is one whose outputs were collected.
  */
 async function compactPlace(context: Context, jobs: Jobs, place: Place, signal: AbortSignal): Promise<void> {
   const upper = stateOfShard(context.keeper.view, place.shard)?.head.upper ?? 0;
@@ -42,6 +46,7 @@ async function compactPlace(context: Context, jobs: Jobs, place: Place, signal: 
   );
   const failures: unknown[] = [];
   const restarts: string[] = [];
+  let overtaken = 0;
   const own = new Set<Job>();
   /** Tells whether something from before waits for others' jobs. A log's stays in delta for good, as expiring rows may in Current: they wait for who takes them. */
   const isAwaited = (running: readonly Job[]): boolean => {
@@ -62,7 +67,9 @@ async function compactPlace(context: Context, jobs: Jobs, place: Place, signal: 
       return files.length === 0 ? [] : [{ kind: 'drop', files, reason: 'was committed later' }];
     },
     onFailure: (_, error) => {
-      if (!startsOverFor(error, restarts)) failures.push(error);
+      const startsOver =
+        error instanceof OvertakenMerge ? ++overtaken <= OVERTAKEN_MAX : startsOverFor(error, restarts);
+      if (!startsOver) failures.push(error);
     },
     signal,
   };

@@ -8,7 +8,7 @@ export interface CompactionStats extends CompactionCounts {
   readonly running: readonly RunningJob[];
   /** Where compaction failed several times in a row. It is tried again, less and less often. */
   readonly failing: readonly FailingPlace[];
-  /** The message of the last failure. */
+  /** The message of the last failure in the background. */
   readonly lastError: string | undefined;
 }
 
@@ -30,6 +30,7 @@ export interface CompactionCounts {
   readonly moves: number;
   /** Jobs whose inputs another process had replaced. */
   readonly lost: number;
+  /** Of the background: `compact()` throws its own. */
   readonly failures: number;
   readonly bytesRead: number;
   readonly bytesWritten: number;

@@ -41,6 +41,14 @@ interface Output {
   readonly footer: Uint8Array;
 }
 
+/** Garbage collection has deleted an output before it was written again. */
+export class OvertakenMerge extends ClorthoError {
+  constructor(id: string, cause: unknown) {
+    const problem = 'garbage collection overtook a merge, leave more time between its passes';
+    super('CLORTHO_CONFLICT', `${problem}: object=${objectKey(id)}`, { cause });
+  }
+}
+
 /** See the module. */
 export class JobOutputs {
   readonly #manifest: ManifestContext;
@@ -131,10 +139,7 @@ export class JobOutputs {
       });
     } catch (error) {
       if (!isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw error;
-      const problem = 'garbage collection overtook a merge, which takes longer than two of its passes';
-      throw new ClorthoError('CLORTHO_CONFLICT', `${problem}: object=${objectKey(entry.id)}`, {
-        cause: error,
-      });
+      throw new OvertakenMerge(entry.id, error);
     }
   }
 
