@@ -303,7 +303,8 @@ describe('a batch over shards', () => {
 describe('the cost of a commit', () => {
   it('on one shard is one object and one register write, and a checkpoint every 16', async () => {
     const backends = newBackends();
-    const store = await open('memory:', { ...quiet, ...backends });
+    const clock = { ...systemClock, monotonic: () => 0 }; // Time costs reads, however much is committed.
+    const store = await open('memory:', { ...quiet, ...backends, clock });
     const count = () => ({ ...backends.objects.counters, ...backends.registers.counters });
     const before = count();
     for (let index = 0; index < 64; index += 1) await store.put(`k${index}`, 'v');

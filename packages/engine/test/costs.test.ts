@@ -10,6 +10,8 @@ import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/
 import { withTime } from './support/with-time.ts';
 
 const quiet: OpenOptions = { compaction: 'manual', refreshMs: 1e9, tuning: { threads: 0 } };
+/** No time passes, so there is no look for changes that starve: `starving.test.ts` counts those. */
+const timeless: OpenOptions = { ...quiet, clock: { ...systemClock, monotonic: () => 0 } };
 const EDITS_PER_CHECKPOINT = 16;
 
 /** Counters by name, as the difference between two moments. */
@@ -44,7 +46,7 @@ function acrossShards(count: number, value: string): Parameters<Store['write']>[
 
 describe('a batch', () => {
   it('on one shard costs 1 PUT, 1 register write and 1/16 of a checkpoint, however many came before', async () => {
-    const store = await open('memory:', quiet);
+    const store = await open('memory:', timeless);
     const COMMITS = 320;
     for (let round = 0; round < 4; round += 1) {
       const spent = await spentBy(store, async () => {
@@ -72,7 +74,7 @@ describe('a batch', () => {
     const registers = hookedRegisters(backends.registers, (call, keys, when) => {
       if (call === 'swap' && when === 'before') swaps.push(keys.length);
     });
-    const store = await open('memory:', { ...quiet, ...backends, registers, shards: 16 });
+    const store = await open('memory:', { ...timeless, ...backends, registers, shards: 16 });
     swaps.length = 0;
     const first = await spentBy(store, () => store.write(acrossShards(10, 'v')));
     expect(first).toMatchObject({ puts: 10, swaps: 1, registersWritten: 10, reads: 0, gets: 0, lists: 0 });

@@ -8,31 +8,32 @@ import { withTime } from './support/with-time.ts';
 
 const KEYS = 'abcdefgh'.split('');
 
-/** Returns how long the slowest of some writes takes beside a read of some shard every millisecond, by the writer or by another handle. */
-async function slowestBeside(
+/** Returns how long each of some writes takes beside a read of some shard every millisecond, by the writer or by another handle. */
+async function timesBeside(
   reads: 'own' | 'foreign',
   shards: number,
   write: (store: Store, count: number) => Promise<unknown>,
-): Promise<number> {
+  seed = 1,
+): Promise<number[]> {
   const clock = virtualClock();
   const backends = newBackends();
-  const random = seededRandom(1);
+  const random = seededRandom(seed);
   const registers = hookedRegisters(backends.registers, () => clock.sleep(3 + (random.uint32() % 3)));
   const splits = KEYS.slice(1, shards);
   const options = { ...backends, registers, clock, random, shards: splits, compaction: 'manual' } as const;
-  const measure = async (): Promise<number> => {
+  const measure = async (): Promise<number[]> => {
     await using writer = await open('memory:', options);
     await using other = await open('memory:', options);
     const reader = reads === 'own' ? writer : other;
     const gets: Promise<unknown>[] = [];
-    let slowestMs = 0;
+    const tookMs: number[] = [];
     let isOver = false;
     const writeAll = async (): Promise<void> => {
       for (let count = 0; count < 8; count += 1) {
         await clock.sleep(100);
         const beganMs = clock.monotonic();
         await write(writer, count);
-        slowestMs = Math.max(slowestMs, clock.monotonic() - beganMs);
+        tookMs.push(clock.monotonic() - beganMs);
       }
     };
     const writing = writeAll().finally(() => (isOver = true));
@@ -41,19 +42,23 @@ async function slowestBeside(
       await clock.sleep(1);
     }
     await Promise.all([writing, ...gets]);
-    return slowestMs;
+    return tookMs;
   };
   return withTime(clock, measure());
 }
 
 it('a write with a condition is not overtaken for ever by reads of its own handle', async () => {
   const write = (store: Store, count: number) => store.put(`a${count}`, 'v', { ifAbsent: true });
-  expect(await slowestBeside('own', 1, write)).toBeLessThan(100);
+  expect(Math.max(...(await timesBeside('own', 1, write)))).toBeLessThan(100);
 });
 
-it('a batch over all shards finds a gap between the reads of another handle', async () => {
+it('a batch over all shards finds a gap between the reads of another handle, or asks for one', async () => {
   const write = (store: Store) => store.write(KEYS.map((key) => ({ type: 'put', key, value: 'v' })));
-  expect(await slowestBeside('foreign', KEYS.length, write)).toBeLessThan(500);
+  const tookMs: number[] = [];
+  for (const seed of [1, 2, 3, 4]) tookMs.push(...(await timesBeside('foreign', KEYS.length, write, seed)));
+  // Only until the reader has lost a race are its gaps far apart.
+  expect(tookMs.filter((ms) => ms > 200).length).toBeLessThanOrEqual(4);
+  expect(Math.max(...tookMs)).toBeLessThan(1200);
 });
 
 /** Returns how many reads each of two callers makes in a second, one after the other, of a shard of its own. */

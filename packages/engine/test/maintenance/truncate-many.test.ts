@@ -4,6 +4,7 @@ import type { FileEntry, ShardState } from '@clortho/manifest';
 import { expect, it } from 'vitest';
 import { open } from '../../src/index.ts';
 import { type TruncateContext, truncateHistory } from '../../src/maintenance/truncate.ts';
+import type { Change } from '../../src/view/races.ts';
 
 const FILES = 200_000;
 
@@ -16,6 +17,7 @@ it('drops more files at once than a call takes arguments', async () => {
     manifest: { random: systemRandom, objects: { delete: () => Promise.resolve() } },
     keeper: {
       view,
+      races: { run: ({ attempt }: Change<unknown>) => attempt(0) },
       tryChange: (_: unknown, changesOf: (now: typeof view) => unknown) =>
         Promise.resolve(changesOf(view) !== view),
     },
