@@ -307,17 +307,16 @@ describe('gc', () => {
   });
 
   it.each([
-    ['warns it by the first', 1500, 1, 'none', 1],
-    ['does not wait for it to hear of the first', 1, 1, 'none', 2],
-    ['never does', 1, 9, 'CLORTHO_CONFLICT', 4],
-  ])('compact() beside two passes of a new handle that %s', async (_, waitMs, times, code, merges) => {
+    ['begins again', 1, 'none', 2],
+    ['gives up in the end', 9, 'CLORTHO_CONFLICT', 4],
+  ])('compact() that two passes of another process overtake %s', async (_, times, code, merges) => {
     const [clock, backends] = [virtualClock(), newBackends()];
     const options = { ...quiet, ...backends, clock };
     const collect = async (): Promise<void> => {
       await clock.sleep(5);
       await using other = await open('memory:', options);
       await other.gc();
-      await clock.sleep(waitMs);
+      await clock.sleep(5);
       await other.gc();
     };
     const ended: unknown[] = [];

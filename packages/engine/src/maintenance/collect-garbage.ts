@@ -28,7 +28,6 @@ import {
 } from '@clortho/manifest';
 import type { ObjectEntry } from '@clortho/object-store';
 import { checkSoleClaim } from '../catalog/claim.ts';
-import { ignoreExpected } from '../ignore-expected.ts';
 import { overlapping } from '../overlapping.ts';
 import type { Held, HeldReader } from '../snapshot/held.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -113,19 +112,10 @@ export class GarbageCollector {
     const longAgo = idAtTime(Math.max(0, sinceMs - GRACE_MS));
     const isAll = mark !== undefined || found.oldestWaiting >= longAgo;
     const more = isAll ? undefined : (await this.#collect(longAgo, undefined, signal)).result;
-    if (mark === undefined && isAll && found.oldestWaiting !== LAST && floorMs + 1 < sinceMs) {
-      // What waits may be outputs of merges, which write them again when they see the floor rise, if only by a little.
-      await this.#raiseFloor(idAtTime(floorMs + 1)).catch(ignoreExpected);
-    }
     // Whoever gave up may try again at once: that is no second pass.
     throwIfAborted(signal);
     this.#mark = idAtTime(isAhead ? aboveMs : sinceMs);
     return more === undefined ? found.result : together(found.result, more);
-  }
-
-  async #raiseFloor(mark: string): Promise<void> {
-    const { manifest, keeper } = this.#context;
-    await changeShards(manifest, keeper, ({ head }) => (head.gcFloor < mark ? { gcFloor: mark } : undefined));
   }
 
   /** As `#collect`. Where a full disk keeps the floor from rising, what lies below it already may make the room. */
@@ -155,7 +145,7 @@ export class GarbageCollector {
     limit: string | undefined,
     signal: AbortSignal | undefined,
   ): Promise<Collected> {
-    const { keeper } = this.#context;
+    const { manifest, keeper } = this.#context;
     // Pins that cannot be read are found out before anything has changed; which ones count is decided below.
     const pinned: PinnedKeys = new Map();
     await this.#readHeld(pinned);
@@ -165,7 +155,9 @@ export class GarbageCollector {
       if (mark !== undefined) {
         await keeper.refresh();
         throwIfAborted(signal);
-        await this.#raiseFloor(mark);
+        await changeShards(manifest, keeper, ({ head }) =>
+          head.gcFloor < mark ? { gcFloor: mark } : undefined,
+        );
       }
       if ((await this.#mapVersion()) === before) break;
     }
