@@ -43,8 +43,8 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
   mutant(
     'compaction on demand ends at a file that came damaged',
     'engine/dist/maintenance/compact-on-demand.js',
-    '!startsOverFor(error, restarts)',
-    'true',
+    'startsOverFor(error, restarts)',
+    'false',
   ),
   mutant(
     'a read does not start over for damage',
