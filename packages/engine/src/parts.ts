@@ -238,7 +238,7 @@ export class Parts {
 
   /** Does what `Store.close` says; once. */
   async close(): Promise<void> {
-    const { options, backends, manifest } = this.#opened;
+    const { options, backends, manifest, keeper } = this.#opened;
     const { closeMsMax = CLOSE_MS_MAX } = options;
     const endMs = this.#clock.monotonic() + closeMsMax;
     this.#stop.abort();
@@ -256,7 +256,7 @@ export class Parts {
       finish('pins', this.snapshots.close()),
       finish('folds', manifest.folds?.close()),
       finish('refresh', this.#refreshing),
-    ]);
+    ]).then(() => finish('races', keeper.races.close()));
     try {
       if (await finishesWithin(this.#clock, closeMsMax, finished)) return;
       const batches = this.committer.abandon();

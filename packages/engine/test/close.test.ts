@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Clock, ClorthoError, systemClock } from '@clortho/base';
-import type { RegisterStore } from '@clortho/registers';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { open, type Store } from '../src/index.ts';
@@ -196,16 +195,12 @@ describe('close', () => {
     const backends = newBackends();
     const clock = virtualClock();
     const gate = newGate();
-    let loses = false;
-    const registers: RegisterStore = {
-      ...hookedRegisters(backends.registers, (call) => (loses && call === 'read' ? gate.wait() : undefined)),
-      compareAndSwap: async (changes, options) =>
-        loses
-          ? { applied: false, current: changes.map(() => undefined) }
-          : backends.registers.compareAndSwap(changes, options),
-    };
-    const store = await open('memory:', { ...quiet, ...backends, registers, clock, closeMsMax: 50 });
-    loses = true;
+    const objects = hookedObjects(
+      backends.objects,
+      (call, key) => call === 'put' && key.startsWith('checkpoint/') && gate.wait(),
+    );
+    const tuning = { threads: 0, tailEdits: 0 };
+    const store = await open('memory:', { ...quiet, ...backends, objects, tuning, clock, closeMsMax: 50 });
     const abort = new AbortController();
     const write = codeOf(() => store.put('k', 'v', { signal: abort.signal }));
     await gate.reached;

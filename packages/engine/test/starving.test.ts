@@ -5,7 +5,13 @@ import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, text } from './support/answers.ts';
-import { hookedRegisters, newBackends, newGate, type RegisterHook } from './support/backends.ts';
+import {
+  hookedObjects,
+  hookedRegisters,
+  newBackends,
+  newGate,
+  type RegisterHook,
+} from './support/backends.ts';
 import { withTime } from './support/with-time.ts';
 
 const NEAR_MS = 10;
@@ -50,6 +56,7 @@ async function newScene(busyHook?: RegisterHook) {
     run,
     busy,
     stop,
+    objects: backends.objects,
     processAt,
     /** How long the puts of the busy process took that were held up. */
     pauses: () => putMs.filter((ms) => ms > 10 * NEAR_MS),
@@ -147,6 +154,46 @@ describe('a change of a process that is farther from the registers', () => {
     expect(await run(splitting)).toEqual({ left: 2, right: 3 });
   });
 
+  it('stops others four times at most where it takes longer than they wait', async () => {
+    const { clock, run, processAt, objects, pauses, stop } = await newScene();
+    const slow = hookedObjects(objects, (call) => call === 'put' && clock.sleep(2500));
+    const far = await processAt(FAR_MS, undefined, { objects: slow });
+    const splitting = codeOf(() => far.splitShard(0, 'f'));
+    await clock.advance(40_000);
+    expect(pauses()).toHaveLength(4);
+    await stop();
+    expect(await run(splitting)).toBe('none');
+  });
+
+  it('leaves the list with its store, if that does not wait for it', async () => {
+    const { clock, run, processAt, listed } = await newScene();
+    const far = await processAt(FAR_MS);
+    await run(far.gc());
+    const collecting = codeOf(() => far.gc());
+    while ((await listed()).length === 0) await clock.advance(NEAR_MS);
+    await run(far.close());
+    expect([await collecting, await listed()]).toEqual(['CLORTHO_CLOSED', []]);
+  });
+
+  it('is aborted at once between two races', async () => {
+    const abort = new AbortController();
+    const { clock, processAt, listed } = await newScene();
+    const far = await processAt(FAR_MS);
+    const putting = codeOf(() => far.put('a', 'v', { signal: abort.signal }));
+    while ((await listed()).length === 0) await clock.advance(1);
+    abort.abort();
+    expect(await putting).toBe('CLORTHO_ABORTED'); // No time passes.
+  });
+
+  it('has its own outcome, whatever the list throws', async () => {
+    let swaps = 0;
+    const fail = onList((call) => {
+      if (call === 'swap' && ++swaps > 1) throw new Error('no error of this store');
+    });
+    const { run, processAt } = await newScene();
+    expect(await run((await processAt(FAR_MS, fail)).splitShard(0, 'f'))).toEqual({ left: 2, right: 3 });
+  });
+
   it('is not given up with its store while it leaves the list', async () => {
     const { run, busy, processAt } = await newScene();
     let isWon = false;
@@ -193,6 +240,15 @@ describe('a busy process', () => {
     await write(encodeStarving([{ ...GONE, shards: [1] }]));
     await clock.advance(4000);
     expect([pauses(), await listed()]).toEqual([[], [{ ...GONE, shards: [1] }]]);
+  });
+
+  it('follows a change from shard to shard', async () => {
+    const { clock, pauses, write } = await newScene();
+    for (const shard of [1, 0, 1]) {
+      await write(encodeStarving([{ ...GONE, shards: [shard] }]));
+      await clock.advance(700);
+    }
+    expect(pauses()).toEqual([expect.closeTo(400, -2.3)]);
   });
 
   it('goes on for half a second between pauses, however many ask', async () => {

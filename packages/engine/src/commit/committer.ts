@@ -234,7 +234,12 @@ export class Committer {
         uploads = await this.#uploader.fit(group, uploads, keeper.view);
         const result = await this.#swapper.tryCommit(group, uploads, token, catchUp);
         if (result === 'behind') continue;
-        if (result === undefined) return LOST;
+        if (result === undefined) {
+          // Nothing is on its way: who has given up meanwhile, or does before the next attempt, is told at once.
+          for (const pending of group) pending.isSent = false;
+          left = withoutAborted(group);
+          return left.length === 0 ? undefined : LOST;
+        }
         for (const { batch } of group) batch.done();
         // At once: a change that has starved goes on to say that it does no more, and must not be abandoned meanwhile.
         this.#underway.delete(group);

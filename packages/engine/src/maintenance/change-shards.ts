@@ -1,10 +1,17 @@
 /** Administrative changes of several shards at once: closing times, moving horizons. */
-import { type HeadPatch, type ManifestContext, mintToken, type ShardState } from '@clortho/manifest';
+import { allEnded } from '@clortho/base';
+import {
+  type HeadPatch,
+  type ManifestContext,
+  mintToken,
+  type ShardChange,
+  type ShardState,
+} from '@clortho/manifest';
 import { LOST } from '../view/races.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 
-/** After so many, the shards are changed one by one: where others commit all the time, a swap of all would lose for ever. */
+/** After so many, every shard has a swap of its own, side by side: where others commit all the time, one of all would lose for ever. */
 const RACES_TOGETHER = 3;
 
 /**
@@ -14,29 +21,30 @@ const RACES_TOGETHER = 3;
  *
  * @throws {ClorthoError} `CLORTHO_UNAVAILABLE` if races were lost too often; what the registers throw.
  */
-export async function changeShards(
+export function changeShards(
   manifest: ManifestContext,
   keeper: ViewKeeper,
   patchOf: (state: ShardState) => HeadPatch | undefined,
 ): Promise<StoreView> {
-  let isTogether = true;
-  const shards = (): number[] => {
-    const behind = keeper.view.shards.filter((state) => patchOf(state) !== undefined);
-    return (isTogether ? behind : behind.slice(0, 1)).map(({ head }) => head.shard);
-  };
-  /** Tells whether that was all. */
-  const attempt = async (lost: number): Promise<boolean | typeof LOST> => {
-    if (lost >= RACES_TOGETHER) isTogether = false;
+  const shards = (): number[] =>
+    keeper.view.shards.filter((state) => patchOf(state) !== undefined).map(({ head }) => head.shard);
+  const changesOf = (states: readonly ShardState[]): ShardChange[] => {
     const edit = { token: mintToken(manifest.random), timestamp: 0, added: [], removed: [] };
-    const numbers = shards();
-    const isDone = await keeper.tryChange(numbers, (view) =>
-      view.shards.flatMap((state) => {
-        const patch = isTogether || numbers.includes(state.head.shard) ? patchOf(state) : undefined;
-        return patch === undefined ? [] : [{ state, edit, patch }];
-      }),
-    );
-    return isDone ? isTogether || numbers.length === 0 : LOST;
+    return states.flatMap((state) => {
+      const patch = patchOf(state);
+      return patch === undefined ? [] : [{ state, edit, patch }];
+    });
   };
-  for (;;)
-    if (await keeper.races.run({ name: 'a change of the shards', shards, attempt })) return keeper.view;
+  const changeAlone = async (shard: number): Promise<void> => {
+    await keeper.tryChange([shard], (view) =>
+      changesOf(view.shards.filter(({ head }) => head.shard === shard)),
+    );
+  };
+  const attempt = async (lost: number): Promise<StoreView | typeof LOST> => {
+    if (lost < RACES_TOGETHER)
+      return (await keeper.tryChange(shards(), (view) => changesOf(view.shards))) ? keeper.view : LOST;
+    await allEnded(shards().map(changeAlone));
+    return shards().length === 0 ? keeper.view : LOST;
+  };
+  return keeper.races.run({ name: 'a change of the shards', shards, attempt });
 }

@@ -17,10 +17,13 @@ export const LOST: unique symbol = Symbol('lost');
 export const RACES_AT_ONCE = 3;
 /** So many are lost in a row before the caller is told. */
 const RACES_MAX = 100;
-/** Short, for others may be standing still meanwhile. */
+/** Short, for others may be standing still meanwhile; longer where half of the races show that they do not. */
 const DELAY_MS_MAX = 64;
+const LATE_DELAY_MS_MAX = 400;
 /** A change that has lost for so long asks, and sees as often that it is still on the list. */
 const STARVING_MS = 500;
+/** One that was struck off so often takes longer than others wait, and would stop them in vain. */
+const LISTINGS_MAX = 4;
 
 /** A change that may take several attempts. */
 export interface Change<T> {
@@ -70,6 +73,7 @@ export class Races {
   async run<T>(change: Change<T>): Promise<T> {
     const { clock, random } = this.#context;
     let token: string | undefined;
+    let listings = 0;
     let askMs = clock.monotonic() + STARVING_MS;
     try {
       for (let lost = 0; ; lost += 1) {
@@ -89,18 +93,26 @@ export class Races {
             'CLORTHO_UNAVAILABLE',
             `${change.name} lost all its races: races=${RACES_MAX}`,
           );
-        if (lost >= RACES_AT_ONCE && clock.monotonic() >= askMs) {
+        if (lost >= RACES_AT_ONCE && listings < LISTINGS_MAX && clock.monotonic() >= askMs) {
           if (token === undefined) this.#stats.starved += 1;
           token ??= mintToken(random);
-          await this.#way.ask({ token, shards: [...change.shards()] });
+          if (await this.#way.ask({ token, shards: [...change.shards()] })) listings += 1;
           askMs = clock.monotonic() + STARVING_MS;
         }
-        if (lost >= RACES_AT_ONCE)
-          await clock.sleep(randomFraction(random) * Math.min(2 ** lost, DELAY_MS_MAX));
+        if (lost >= RACES_AT_ONCE) await clock.sleep(randomFraction(random) * delayMsAfter(lost));
         await this.#refresh();
       }
     } finally {
       if (token !== undefined) await this.#way.withdraw(token);
     }
   }
+
+  /** Leaves no change of this process on the list of those that starve: nobody waits for them any more. */
+  close(): Promise<void> {
+    return this.#way.close();
+  }
+}
+
+function delayMsAfter(lost: number): number {
+  return Math.min(2 ** lost, lost < RACES_MAX / 2 ? DELAY_MS_MAX : LATE_DELAY_MS_MAX);
 }

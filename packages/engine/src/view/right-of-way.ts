@@ -5,9 +5,9 @@
  *     starving   ✕ ✕ ✕  ✕   asks  ✕     ✕       wins, withdraws
  *
  * Invariants:
- * - No promise rests on the list: where it cannot be read or changed, changes race as if there were none, and no caller is told.
+ * - No promise rests on the list: where it cannot be read or changed, changes race as if there were none. Only who listens to requests is told.
  * - A process that is not busy reads nothing, and no change waits for a look.
- * - A change is waited for once, for two seconds at most, and then struck off: its process may be gone.
+ * - A change is waited for two seconds at most, and then struck off: its process may be gone. If not, it may ask again.
  * - After giving way a process goes on for half a second at least, however many others starve.
  */
 import { isClorthoError } from '@clortho/base';
@@ -19,7 +19,6 @@ import {
   type StarvingChange,
 } from '@clortho/manifest';
 import { finishesWithin } from '../finishes-within.ts';
-import { ignoreExpected } from '../ignore-expected.ts';
 import { SharedRounds } from '../shared-rounds.ts';
 
 /** A process looks at the list when it has made so many changes, and so much time has passed. For as long it goes on after giving way. */
@@ -34,7 +33,9 @@ const LISTED_MAX = 32;
 const ATTEMPTS_MAX = 3;
 
 /** A change of another process, and until when it is waited for. */
-interface Heard extends StarvingChange {
+interface Heard {
+  readonly token: string;
+  shards: readonly number[];
   readonly untilMs: number;
   isOverdue: boolean;
 }
@@ -55,6 +56,7 @@ export class RightOfWay {
   #changes = 0;
   #lookMs: number;
   #goesOnUntilMs = Number.NEGATIVE_INFINITY;
+  #isClosed = false;
 
   /** Creates one that has heard of nobody. */
   constructor(context: Pick<ManifestContext, 'clock' | 'registers'>) {
@@ -77,21 +79,24 @@ export class RightOfWay {
   give(shardsOf: () => Iterable<number>): Promise<number> | undefined {
     if (this.#heard.length === 0 || this.#context.clock.monotonic() < this.#goesOnUntilMs) return undefined;
     const mine = new Set(shardsOf());
-    const first = this.#heard.filter(
-      ({ shards, isOverdue }) => !isOverdue && shards.some((shard) => mine.has(shard)),
-    );
-    return first.length === 0 ? undefined : this.#waitFor(first);
+    const known = this.#heard;
+    const isFirst = (change: Heard): boolean =>
+      !change.isOverdue && this.#heard.includes(change) && change.shards.some((shard) => mine.has(shard));
+    return known.some(isFirst) ? this.#waitFor(() => known.filter(isFirst)) : undefined;
   }
 
-  /** Puts a change of this process on the list, unless it stands there with these shards. */
-  async ask(change: StarvingChange): Promise<void> {
+  /** Puts a change of this process on the list, or has that name these shards. Tells whether it was missing there. */
+  async ask(change: StarvingChange): Promise<boolean> {
+    if (this.#isClosed) return false;
     this.#own.add(change.token);
+    let wasMissing = false;
     const editing = this.#edit((changes) => {
       const listed = changes.find(({ token }) => token === change.token);
+      wasMissing = listed === undefined;
       if (listed?.shards.join() === change.shards.join()) return undefined;
       return [...changes.filter((other) => other !== listed), change].slice(-LISTED_MAX);
-    });
-    await finishesWithin(this.#context.clock, WAIT_MS_MAX, editing);
+    }).then((isListed) => (wasMissing &&= isListed));
+    return (await finishesWithin(this.#context.clock, WAIT_MS_MAX, editing)) && wasMissing;
   }
 
   /** Takes a change of this process off the list. */
@@ -100,16 +105,22 @@ export class RightOfWay {
     await finishesWithin(this.#context.clock, WAIT_MS_MAX, striking);
   }
 
-  async #waitFor(first: readonly Heard[]): Promise<number> {
+  /** Takes all changes of this process off the list, and lists none any more. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    if (this.#own.size > 0)
+      await finishesWithin(this.#context.clock, WAIT_MS_MAX, this.#strike([...this.#own]));
+  }
+
+  async #waitFor(first: () => readonly Heard[]): Promise<number> {
     const { clock } = this.#context;
     const beganMs = clock.monotonic();
-    const untilMs = Math.max(...first.map((change) => change.untilMs));
-    const left = (): Heard[] => first.filter((change) => !change.isOverdue && this.#heard.includes(change));
-    while (left().length > 0 && clock.monotonic() < untilMs) {
+    const untilMs = Math.max(...first().map((change) => change.untilMs));
+    while (first().length > 0 && clock.monotonic() < untilMs) {
       await clock.sleep(POLL_MS);
       await finishesWithin(clock, Math.max(0, untilMs - clock.monotonic()), this.#looks.ask(undefined));
     }
-    const overdue = left();
+    const overdue = first();
     for (const change of overdue) change.isOverdue = true;
     if (overdue.length > 0) void this.#strike(overdue.map(({ token }) => token));
     this.#goesOnUntilMs = clock.monotonic() + LOOK_MS;
@@ -117,11 +128,14 @@ export class RightOfWay {
   }
 
   async #look(): Promise<void> {
-    const changes = (await this.#read().catch(ignoreExpected))?.changes ?? [];
-    const fresh = { untilMs: this.#context.clock.monotonic() + WAIT_MS_MAX, isOverdue: false };
+    const changes = (await this.#read())?.changes ?? [];
+    const untilMs = this.#context.clock.monotonic() + WAIT_MS_MAX;
     this.#heard = changes
       .filter(({ token }) => !this.#own.has(token))
-      .map((change) => this.#heard.find(({ token }) => token === change.token) ?? { ...change, ...fresh });
+      .map(({ token, shards }) => {
+        const known = this.#heard.find((change) => change.token === token);
+        return Object.assign(known ?? { token, untilMs, isOverdue: false }, { shards });
+      });
   }
 
   /** One that comes back after that has asked anew. */
@@ -133,29 +147,30 @@ export class RightOfWay {
 
   /** Writes what `next` makes of the list, if anything, and tells whether the list is known to be so. */
   async #edit(next: (changes: List['changes']) => List['changes'] | undefined): Promise<boolean> {
-    try {
-      for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-        const { version, changes } = await this.#read();
-        const edited = next(changes);
-        if (edited === undefined) return true;
-        const change = { key: STARVING_KEY, expect: version, value: encodeStarving(edited) };
+    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
+      const list = await this.#read();
+      if (list === undefined) return false;
+      const edited = next(list.changes);
+      if (edited === undefined) return true;
+      const change = { key: STARVING_KEY, expect: list.version, value: encodeStarving(edited) };
+      try {
         if ((await this.#context.registers.compareAndSwap([change])).applied) return true;
+      } catch {
+        return false; // Whatever it is, it must not pass for the outcome of a change.
       }
-    } catch (error) {
-      ignoreExpected(error);
     }
     return false;
   }
 
-  /** A list that is damaged is an empty one, which the next to ask replaces. */
-  async #read(): Promise<List> {
-    const [register] = await this.#context.registers.read([STARVING_KEY]);
-    if (register === undefined) return { version: 0, changes: [] };
+  /** Returns nothing of a list that is out of reach, or of a later format. One that is damaged is empty: the next to ask replaces it. */
+  async #read(): Promise<List | undefined> {
+    let version = 0;
     try {
-      return { version: register.version, changes: decodeStarving(register.value) };
+      const [register] = await this.#context.registers.read([STARVING_KEY]);
+      version = register?.version ?? 0;
+      return { version, changes: register === undefined ? [] : decodeStarving(register.value) };
     } catch (error) {
-      if (!isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
-      return { version: register.version, changes: [] };
+      return version > 0 && isClorthoError(error, 'CLORTHO_CORRUPT') ? { version, changes: [] } : undefined;
     }
   }
 }
