@@ -1,5 +1,5 @@
 /** Changes beside a process that commits without a pause. */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, seededRandom } from '@clortho/base';
 import { decodeStarving, encodeRecord, encodeStarving, STARVING_KEY } from '@clortho/manifest';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -24,13 +24,20 @@ function onList(hook: RegisterHook): RegisterHook {
 
 /** Returns a store of two shards, cut at `m`, to the first of which a process commits all the time. */
 async function newScene(busyHook?: RegisterHook) {
-  const [backends, clock] = [newBackends(), virtualClock()];
+  const [backends, clock, random] = [newBackends(), virtualClock(), seededRandom(1)];
   const run = <T>(work: Promise<T>): Promise<T> => withTime(clock, work, NEAR_MS);
   const processAt = async (oneWayMs: number, hook?: RegisterHook, more?: OpenOptions): Promise<Store> => {
     const registers = hookedRegisters(backends.registers, (...call) =>
       clock.sleep(oneWayMs).then(() => hook?.(...call)),
     );
-    const options = { objects: backends.objects, registers, clock, tuning: { threads: 0 }, shards: ['m'] };
+    const options = {
+      objects: backends.objects,
+      registers,
+      clock,
+      random,
+      tuning: { threads: 0 },
+      shards: ['m'],
+    };
     const store = await run(open('memory:', { ...options, compaction: 'manual', ...more }));
     onTestFinished(() => run(store.close()).catch(() => undefined));
     return store;
@@ -104,6 +111,15 @@ describe('a change of a process that is farther from the registers', () => {
       expect([(await read())?.version, pauses()]).toEqual([1, []]);
     },
   );
+
+  it('outlasts twenty seconds of a process that does not look', async () => {
+    const { clock, run, processAt, stop } = await newScene(onList(() => newGate().wait()));
+    const far = await processAt(FAR_MS);
+    const putting = codeOf(() => far.put('a', 'v'));
+    await clock.advance(20_000);
+    await stop();
+    expect(await run(putting)).toBe('none');
+  });
 
   it('replaces a list that is damaged', async () => {
     const { run, processAt, listed, write } = await newScene();

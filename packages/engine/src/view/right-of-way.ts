@@ -19,6 +19,7 @@ import {
   type StarvingChange,
 } from '@clortho/manifest';
 import { finishesWithin } from '../finishes-within.ts';
+import { ignoreExpected } from '../ignore-expected.ts';
 import { SharedRounds } from '../shared-rounds.ts';
 
 /** A process looks at the list when it has made so many changes, and so much time has passed. For as long it goes on after giving way. */
@@ -72,7 +73,7 @@ export class RightOfWay {
     if (nowMs < this.#lookMs) return;
     this.#changes = 0;
     this.#lookMs = nowMs + LOOK_MS;
-    if (this.#looks.isAtRest) void this.#looks.ask(undefined);
+    if (this.#looks.isAtRest) this.#looks.ask(undefined).catch(ignoreExpected);
   }
 
   /** Returns what a change has to wait for, if others are known by now to starve on one of its shards: how many milliseconds that took. */
@@ -122,7 +123,7 @@ export class RightOfWay {
     }
     const overdue = first();
     for (const change of overdue) change.isOverdue = true;
-    if (overdue.length > 0) void this.#strike(overdue.map(({ token }) => token));
+    if (overdue.length > 0) this.#strike(overdue.map(({ token }) => token)).catch(ignoreExpected);
     this.#goesOnUntilMs = clock.monotonic() + LOOK_MS;
     return clock.monotonic() - beganMs;
   }
