@@ -14,11 +14,16 @@ const SCRIPT = `(async () => {
     return ms;
   };
   const loadedMs = await endAfter((task) => task);
-  const openFiles = () => (process.platform === 'win32' ? 0 : require('node:fs').readdirSync('/dev/fd').length);
+  const { existsSync, readdirSync, readlinkSync } = require('node:fs');
+  const openFiles = () => (process.platform === 'win32' ? [] : readdirSync('/dev/fd').filter((fd) => existsSync('/dev/fd/' + fd)));
   const before = openFiles();
   for (let share = 0.6; share < 1; share += 0.04)
     await endAfter((task) => Promise.race([task, new Promise((resolve) => setTimeout(resolve, share * loadedMs))]));
-  console.log('alive', Math.max(0, openFiles() - before));
+  // What is left open stays so; any thread of the process may have a file open for a moment.
+  const after = openFiles().filter((fd) => !before.includes(fd));
+  await new Promise((resolve) => setTimeout(resolve, 100));
+  const left = openFiles().filter((fd) => after.includes(fd));
+  console.log('alive', ...left.map((fd) => (process.platform === 'linux' ? readlinkSync('/dev/fd/' + fd) : fd)));
 })()`;
 
 it('a thread that is ended while it loads does not take the process along, and leaves no file open', {
@@ -31,5 +36,5 @@ it('a thread that is ended while it loads does not take the process along, and l
     SCRIPT,
   ]);
   expect(stderr).not.toMatch(/require\(\)/);
-  expect(stdout).toBe('alive 0\n');
+  expect(stdout).toBe('alive\n');
 });
