@@ -4,7 +4,7 @@ import type { ObjectStore } from '@clortho/object-store';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, messageOf } from './support/answers.ts';
-import { hookedObjects, newBackends } from './support/backends.ts';
+import { hookedObjects, newBackends, newGate } from './support/backends.ts';
 import { type FileHook, hookedFiles, systemError } from './support/cache-files.ts';
 import { noise } from './support/noise.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
@@ -186,8 +186,11 @@ describe('a page that came damaged and lies on disk', () => {
 
   it('is removed before the process that found it has closed', async () => {
     const openOn = await warmedScene();
-    const finder = await openOn((call) => call === 'write' && systemClock.sleep(20));
+    // Not before the scan has ended, which would put sound pages in their place.
+    const gate = newGate();
+    const finder = await openOn((call) => call === 'write' && gate.wait().then(() => systemClock.sleep(20)));
     expect(await countRows(finder)).toBe(ROWS);
+    gate.open();
     await finder.close();
     await using next = await openOn(readOnly);
     expect(await countRows(next)).toBe(ROWS);
