@@ -258,6 +258,14 @@ describe('a busy process', () => {
     expect([pauses(), await listed()]).toEqual([[], [{ ...GONE, shards: [1] }]]);
   });
 
+  it('takes no more of a list than a writer would keep', async () => {
+    const { clock, pauses, write } = await newScene();
+    const newer = Array.from({ length: 32 }, (_, at) => ({ token: `${at}`, shards: [1] }));
+    await write(encodeStarving([GONE, ...newer]));
+    await clock.advance(3000);
+    expect(pauses()).toEqual([]);
+  });
+
   it('follows a change from shard to shard', async () => {
     const { clock, pauses, write } = await newScene();
     for (const shard of [1, 0, 1]) {

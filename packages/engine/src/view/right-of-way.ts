@@ -169,7 +169,8 @@ export class RightOfWay {
     try {
       const [register] = await this.#context.registers.read([STARVING_KEY]);
       version = register?.version ?? 0;
-      return { version, changes: register === undefined ? [] : decodeStarving(register.value) };
+      const changes = register === undefined ? [] : decodeStarving(register.value);
+      return { version, changes: changes.slice(-LISTED_MAX) };
     } catch (error) {
       return version > 0 && isClorthoError(error, 'CLORTHO_CORRUPT') ? { version, changes: [] } : undefined;
     }
