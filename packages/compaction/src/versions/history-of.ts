@@ -8,9 +8,10 @@
  * - A delete at the horizon or below is not listed: what it ended is gone, or may be gone by the next read. Values that
  *   are listed because they are among the newest ones of their key may be older.
  */
+import { pooledCopy } from '@clortho/base';
 import { NEVER } from '@clortho/sst';
 import { LifeValues } from './life-values.ts';
-import { livesOf } from './lives-of.ts';
+import { type Life, livesOf } from './lives-of.ts';
 import type { VersionGroup } from './version-group.ts';
 import type { VersionRules } from './version-rules.ts';
 
@@ -19,10 +20,30 @@ export interface HistoryEntry {
   readonly timestamp: number;
   readonly kind: 'put' | 'del';
   /**
-   * The value of a put, a copy made when it is asked for; `undefined` for a delete. The values of a key that grows by operands take
-   * together far more memory than its versions: ask from the newest to the oldest, and keep one at a time.
+   * The value of a put, a copy made when it is asked for, which spreading the entry does not; `undefined` for a delete. Small ones share an
+   * `ArrayBuffer`. The values of a key that grows by operands take together far more memory than its versions: ask from the newest to the
+   * oldest, and keep one at a time.
    */
   readonly value: Uint8Array | undefined;
+}
+
+/** No literal: V8 keeps one that has a getter as a dictionary. */
+class PutEntry implements HistoryEntry {
+  readonly timestamp: number;
+  readonly kind = 'put';
+  readonly #life: Life;
+  readonly #values: LifeValues;
+
+  constructor(life: Life, values: LifeValues) {
+    this.timestamp = life.timestamp;
+    this.#life = life;
+    this.#values = values;
+  }
+
+  get value(): Uint8Array {
+    const view = this.#values.of(this.#life);
+    return pooledCopy(view, 0, view.length);
+  }
 }
 
 /**
@@ -50,15 +71,8 @@ export function historyOf(
       entries.push({ timestamp: life.end, kind: 'del', value: undefined });
     }
     const isAliveAtFrom = life.timestamp < from && life.end > from && life.expiry > from;
-    if (isAliveAtFrom || (life.timestamp >= from && life.timestamp < to)) {
-      entries.push({
-        timestamp: life.timestamp,
-        kind: 'put',
-        get value() {
-          return new Uint8Array(values.of(life));
-        },
-      });
-    }
+    if (isAliveAtFrom || (life.timestamp >= from && life.timestamp < to))
+      entries.push(new PutEntry(life, values));
   }
   return entries;
 }

@@ -44,10 +44,11 @@ interface Source {
 export class KeyVersions {
   readonly #tables: Tables;
   readonly #key: Uint8Array;
+  readonly #hash: Hash64 = { low: 0, high: 0 };
   readonly #turn: Turn | undefined;
   /** Not opened yet; the newest is the last. */
   readonly #left: FileEntry[];
-  #sources: readonly Source[] = [];
+  #sources: Source[] = [];
   #merged = new MergingCursor<SstCursor>([]);
   /** The versions from this timestamp on have been shown, or are not wanted. */
   #below: number;
@@ -65,6 +66,7 @@ export class KeyVersions {
     this.#tables = tables;
     this.#left = files.toSorted((left, right) => right.maxTimestamp - left.maxTimestamp).reverse();
     this.#key = key;
+    hashBytes(key, 0, key.length, this.#hash);
     this.#below = below;
     this.#turn = turn;
     this.#bytes = isEager ? Number.POSITIVE_INFINITY : FIRST_BYTES;
@@ -75,19 +77,40 @@ export class KeyVersions {
     return this.#merged;
   }
 
+  /** What the last move came to; BLOCKED, too, where a file that is left may have to come first. */
+  get step(): Step {
+    const { step, timestamp } = this.#merged;
+    const file = this.#left.at(-1);
+    return file === undefined || (step === ROW && timestamp > file.maxTimestamp) ? step : BLOCKED;
+  }
+
   /** Moves on from a version. */
   next(): Step {
     this.#below = this.#merged.timestamp;
-    return this.#checked(this.#merged.next());
+    this.#merged.next();
+    return this.step;
   }
 
   /** Completes a move that was blocked: returns ROW or END. */
   async load(signal: AbortSignal | undefined): Promise<Step> {
-    for (;;) {
-      const loading = this.#merged.step === BLOCKED ? this.#merged.load(signal) : this.#addFiles(signal);
-      const step = this.#checked(await loading);
-      if (step !== BLOCKED) return step;
+    while (this.step === BLOCKED) {
+      if (this.#merged.step === BLOCKED) await this.#merged.load(signal);
+      else {
+        const files = this.#nextFiles();
+        this.#add(files, await this.#open(files, signal));
+      }
     }
+    return this.step;
+  }
+
+  /** The same, if the next files are few and open, and memory has their blocks; else it stays BLOCKED. */
+  loadAtOnce(): Step {
+    if (this.#merged.step === BLOCKED) return BLOCKED;
+    const files = this.#nextFiles();
+    if (files.length > AT_ONCE_MAX) return BLOCKED;
+    const opened = files.map((file) => this.#tables.get(file));
+    if (opened.every((sst) => sst !== undefined)) this.#add(files, opened);
+    return this.step;
   }
 
   /** Lets go of all files. */
@@ -95,54 +118,51 @@ export class KeyVersions {
     for (const { cursor } of this.#sources) cursor.release();
   }
 
-  /** Opens the next files, and seeks the next version among them and the earlier ones. */
-  async #addFiles(signal: AbortSignal | undefined): Promise<Step> {
-    const added = await this.#open(this.#takeFiles(), signal);
-    const hasMore = ({ file }: Source): boolean => file.minTimestamp < this.#below;
-    for (const source of this.#sources) if (!hasMore(source)) source.cursor.release();
-    this.#sources = [...this.#sources.filter(hasMore), ...added];
-    const cursors = this.#sources.map(({ cursor }) => cursor);
-    for (const cursor of cursors) cursor.limitReadAhead(this.#tables.readAhead.shareAlone(cursors.length));
-    this.#merged = new MergingCursor(cursors, this.#turn);
-    return this.#merged.seek(this.#key, this.#below - 1);
-  }
-
-  /** Returns BLOCKED in place of a step that a file which is left may have to come before. */
-  #checked(step: Step): Step {
-    const file = this.#left.at(-1);
-    return file === undefined || (step === ROW && this.#merged.timestamp > file.maxTimestamp)
-      ? step
-      : BLOCKED;
-  }
-
-  #takeFiles(): FileEntry[] {
+  /** Returns the files that are opened next, the newest first. */
+  #nextFiles(): FileEntry[] {
     const files: FileEntry[] = [];
-    for (let room = this.#bytes; room > 0 && this.#left.length > 0; ) {
-      const file = this.#left.pop() as FileEntry;
+    for (let room = this.#bytes; room > 0 && files.length < this.#left.length; ) {
+      const file = this.#left.at(-1 - files.length) as FileEntry;
       files.push(file);
       room -= Math.max(FILE_BYTES_MIN[file.tier], file.bytes / file.blocks);
     }
-    this.#bytes *= GROWTH;
     return files;
   }
 
-  /** Returns the files whose filters allow the key. */
-  async #open(files: readonly FileEntry[], signal: AbortSignal | undefined): Promise<Source[]> {
-    const [key, turn] = [this.#key, this.#turn];
-    const hash: Hash64 = { low: 0, high: 0 };
-    hashBytes(key, 0, key.length, hash);
-    const found = new Array<Sst | undefined>(files.length);
+  /** Returns the readers of those files whose filters allow the key, in their places. */
+  async #open(files: readonly FileEntry[], signal: AbortSignal | undefined): Promise<(Sst | undefined)[]> {
+    const turn = this.#turn;
+    const opened = new Array<Sst | undefined>(files.length);
     await overlapping(files.length, OPENINGS_AHEAD_MAX, async (at) => {
       // Not all at once: a file in memory is opened by decoding its index.
       for (let others = at < AT_ONCE_MAX ? undefined : turn?.(); others !== undefined; others = turn?.())
         await abortable(others, signal);
       throwIfAborted(signal);
       const sst = await this.#tables.open(files[at] as FileEntry, signal);
-      if (sst.mayContain(hash.low, hash.high)) found[at] = sst;
+      if (this.#mayHold(sst)) opened[at] = sst;
     });
-    const bounds = { lower: key, upper: keySuccessor(key) };
-    return found.flatMap((sst, at) =>
-      sst ? { file: files[at] as FileEntry, cursor: sst.cursor(bounds) } : [],
-    );
+    return opened;
+  }
+
+  /** Takes in the next files, and seeks the next version among them and the earlier ones. */
+  #add(files: readonly FileEntry[], opened: readonly (Sst | undefined)[]): void {
+    this.#left.length -= files.length;
+    this.#bytes *= GROWTH;
+    const hasMore = ({ file }: Source): boolean => file.minTimestamp < this.#below;
+    for (const source of this.#sources) if (!hasMore(source)) source.cursor.release();
+    this.#sources = this.#sources.filter(hasMore);
+    const bounds = { lower: this.#key, upper: keySuccessor(this.#key) };
+    for (const [at, file] of files.entries()) {
+      const sst = opened[at];
+      if (sst !== undefined && this.#mayHold(sst)) this.#sources.push({ file, cursor: sst.cursor(bounds) });
+    }
+    const cursors = this.#sources.map(({ cursor }) => cursor);
+    for (const cursor of cursors) cursor.limitReadAhead(this.#tables.readAhead.shareAlone(cursors.length));
+    this.#merged = new MergingCursor(cursors, this.#turn);
+    this.#merged.seek(this.#key, this.#below - 1);
+  }
+
+  #mayHold(sst: Sst): boolean {
+    return sst.mayContain(this.#hash.low, this.#hash.high);
   }
 }

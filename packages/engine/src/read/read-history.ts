@@ -20,7 +20,7 @@ import type { Family } from '../catalog/family.ts';
 import { holdsKey } from './file-bounds.ts';
 import { KeyVersions } from './key-versions.ts';
 import type { LookupTarget } from './lookup.ts';
-import { loadRangeDeletes } from './range-deletes.ts';
+import { loadRangeDeletes, rangeDeletesOf } from './range-deletes.ts';
 
 /** A page has about so many bytes of values, or so many versions. */
 const PAGE_BYTES = 1024 * 1024;
@@ -28,7 +28,11 @@ const PAGE_VERSIONS = 1024;
 /** Many want only the newest: the first page has so many, and each has so many times those of the last. */
 const PAGE_GROWTH = 4;
 
-type Listed = ReturnType<typeof historyOf>;
+/** Versions, newest first. Their values are made when they are asked for: in that order, and before the history goes on. */
+type Page = ReturnType<typeof historyOf>;
+
+/** Pages, and between them what has to be waited for. */
+export type HistoryPages = Generator<Page | Promise<unknown>, void, undefined>;
 
 /** What to list. */
 export interface HistorySpan {
@@ -41,27 +45,38 @@ export interface HistorySpan {
   readonly versions: number;
 }
 
-/** Yields the versions of `key`, newest first; each value is made when it is asked for. `turn` is asked between files, where they are many. */
-export async function* readHistory(
+/** Yields the versions of `key`, without a wait as far as memory has them. `turn` is asked between files, where they are many. */
+export function* readHistory(
   target: Omit<LookupTarget, 'folds' | 'known'>,
   key: Uint8Array,
   span: HistorySpan,
   turn: Turn | undefined,
   signal?: AbortSignal,
-): AsyncGenerator<HistoryEntry> {
+): HistoryPages {
+  const { tables, family, files } = target;
   // The newest values are counted from the very newest one.
   const read = span.versions > 0 ? { ...span, to: NEVER } : span;
-  const files = filesWith(target.files, key, read);
   // Were files of these gone when they are needed, any commit since would end the history: see `checkStillKept`.
-  const stored = new KeyVersions(target.tables, files, key, read.to, turn, span.versions > 0);
+  const stored = new KeyVersions(tables, filesWith(files, key, read), key, read.to, turn, span.versions > 0);
   try {
-    if ((await stored.load(signal)) !== ROW) return;
-    const rangeDeletes = await loadRangeDeletes(target.tables, target.files.delta, signal);
-    for await (const page of pagesOf(stored, target.family.rulesWith(rangeDeletes), read, signal))
-      yield* entriesOf(page.filter(({ timestamp }) => timestamp < span.to));
+    if ((yield* unblocked(stored, signal)) !== ROW) return;
+    let rangeDeletes = rangeDeletesOf(tables, files.delta);
+    while (rangeDeletes === BLOCKED) {
+      yield loadRangeDeletes(tables, files.delta, signal);
+      rangeDeletes = rangeDeletesOf(tables, files.delta);
+    }
+    for (const page of pagesOf(stored, family.rulesWith(rangeDeletes), read, signal))
+      yield page instanceof Promise ? page : page.filter(({ timestamp }) => timestamp < span.to);
   } finally {
     stored.close();
   }
+}
+
+/** Returns what a caller is given for a version of a page. */
+export function entryOf({ timestamp, value }: Page[number]): HistoryEntry {
+  return value === undefined
+    ? { timestamp, kind: 'del', value }
+    : { timestamp, kind: 'put', value: value as OwnBytes };
 }
 
 /**
@@ -93,20 +108,20 @@ function filesWith(
   );
 }
 
-/** Yields what is to be listed, from the version that `stored` is at; the values of a page can be asked for until the next one is. */
-async function* pagesOf(
+/** Yields what is to be listed, from the version that `stored` is at. */
+function* pagesOf(
   stored: KeyVersions,
   rules: VersionRules,
   span: HistorySpan,
   signal: AbortSignal | undefined,
-): AsyncGenerator<Listed> {
+): HistoryPages {
   const { from, horizon } = span;
   const group = new VersionGroup();
   let { to, versions } = span;
   let bytes = 0;
   let pageVersions = PAGE_GROWTH;
   for (let step: Step = ROW; ; step = stored.next()) {
-    if (step === BLOCKED) step = await stored.load(signal);
+    if (step === BLOCKED) step = yield* unblocked(stored, signal);
     if (step !== ROW) break;
     const { row } = stored;
     if (!group.begun) group.begin(row);
@@ -137,9 +152,11 @@ function oldestOf({ from, versions }: HistorySpan): number {
   return versions > 0 ? 0 : from;
 }
 
-function* entriesOf(versions: Listed): Generator<HistoryEntry> {
-  for (const { timestamp, kind, value } of versions)
-    yield kind === 'del' || value === undefined
-      ? { timestamp, kind: 'del', value: undefined }
-      : { timestamp, kind, value: value as OwnBytes };
+/** Completes a move that was blocked: comes to ROW or END. */
+function* unblocked(
+  stored: KeyVersions,
+  signal: AbortSignal | undefined,
+): Generator<Promise<unknown>, Step, undefined> {
+  if (stored.loadAtOnce() === BLOCKED) yield stored.load(signal);
+  return stored.step;
 }

@@ -49,7 +49,7 @@ import {
   toVersion,
 } from './point-reads.ts';
 import { RangeScan, type ScanSource, type ScanStart } from './range-scan.ts';
-import { checkStillKept, readHistory } from './read-history.ts';
+import { checkStillKept, entryOf, type HistoryPages, readHistory } from './read-history.ts';
 import { NOT_RESIDENT } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
 import { checkedAsOf, nowOf, refuseMilliseconds, truncated } from './time-of-read.ts';
@@ -250,22 +250,32 @@ export class Reader {
     const { turns } = this.#context;
     const turn = turns.wait(KEYS_PER_LOOK);
     if (turn !== undefined) await abortable(turn, options.signal);
-    let view = await this.#viewFor(options);
+    let view = this.#viewNow(options) ?? (await this.#viewFor(options));
     const family = this.#context.family(options.family);
     let below = NEVER;
     let listed = 0;
     for (const restarts: string[] = []; ; ) {
       const state = stateOf(view, key);
       try {
-        for await (const entry of this.#historyIn(state, family, key, options, below)) {
-          listed += 1;
-          const others = listed % KEYS_PER_LOOK === 0 ? turns.queueScan() : undefined;
-          if (others !== undefined) await abortable(others, options.signal);
-          turns.noteRows(ROWS_PER_VERSION);
-          check(options.signal);
-          below = entry.timestamp;
-          restarts.length = 0;
-          yield entry;
+        for (const page of this.#historyIn(state, family, key, options, below)) {
+          if (page instanceof Promise) {
+            await page;
+            // Many may have waited for the same.
+            const others = turns.queueScan();
+            if (others !== undefined) await abortable(others, options.signal);
+            continue;
+          }
+          for (const version of page) {
+            listed += 1;
+            const others = listed % KEYS_PER_LOOK === 0 ? turns.queueScan() : undefined;
+            if (others !== undefined) await abortable(others, options.signal);
+            turns.noteRows(ROWS_PER_VERSION);
+            check(options.signal);
+            const entry = entryOf(version);
+            below = entry.timestamp;
+            restarts.length = 0;
+            yield entry;
+          }
         }
         return;
       } catch (error) {
@@ -282,7 +292,7 @@ export class Reader {
     key: Uint8Array,
     options: HistoryOptions,
     below: number,
-  ): AsyncGenerator<HistoryEntry> {
+  ): HistoryPages {
     const horizon = horizonOf(state.head, family.record.number);
     const last = options.from === undefined ? horizon : timestampOf(options.from, 'from');
     if (last < horizon) throw truncated(family, 'from', last, horizon);

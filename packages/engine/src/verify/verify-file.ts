@@ -6,7 +6,7 @@ import type { HistoryEntry } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { Pace } from '../pace.ts';
 import { holdsKey } from '../read/file-bounds.ts';
-import { readHistory } from '../read/read-history.ts';
+import { entryOf, type HistoryPages, readHistory } from '../read/read-history.ts';
 import { startsOverFor } from '../view/restarts.ts';
 import { type StoreView, shardInterval } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';
@@ -124,11 +124,14 @@ async function lostRows(
 }
 
 /** Returns the versions of a key; `undefined` if nobody can tell. */
-async function allOf(read: () => AsyncIterable<HistoryEntry>): Promise<readonly HistoryEntry[] | undefined> {
+async function allOf(read: () => HistoryPages): Promise<readonly HistoryEntry[] | undefined> {
   for (const restarts: string[] = []; ; ) {
     try {
       const all: HistoryEntry[] = [];
-      for await (const version of read()) all.push(version);
+      for (const page of read()) {
+        if (page instanceof Promise) await page;
+        else for (const version of page) all.push(entryOf(version));
+      }
       return all;
     } catch (error) {
       if (!startsOverFor(error, restarts)) return nothingIfUnreadable(error);
