@@ -19,6 +19,7 @@ import { type ManifestContext } from '@clortho/manifest';
 import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
 import { abortableUntilSent } from './abortable-until-sent.ts';
+import { BACKGROUND } from './async-context.ts';
 import type { Catalog } from './catalog/catalog.ts';
 import type { StoreRecord } from './catalog/record.ts';
 import { closedError } from './closed-error.ts';
@@ -206,7 +207,7 @@ export class Parts {
     keeper.onChange(follow);
     keeper.onChange((before, after) => forgetDropped(this.tables, before, after));
     follow({ map: keeper.view.map, shards: [] }, keeper.view);
-    this.#startBackground();
+    BACKGROUND.runInAsyncScope(() => this.#startBackground());
   }
 
   /** Returns what all parts have counted. */

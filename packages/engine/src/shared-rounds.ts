@@ -9,9 +9,11 @@
  * - Nothing is left of a caller who gives up before that, however long the round before takes.
  */
 import { abortedError, addAbortListener, removeAbortListener } from '@clortho/base';
+import { type AsyncContext, callersContext } from './async-context.ts';
 
 interface Caller<Wish, T> {
   readonly wish: Wish;
+  readonly context: AsyncContext;
   readonly answer: (outcome: Promise<T>) => void;
 }
 
@@ -49,7 +51,7 @@ export class SharedRounds<T, Wish = undefined> {
         removeAbortListener(signal, onAbort);
         outcome.then(resolve, reject);
       };
-      const caller = { wish, answer };
+      const caller = { wish, context: callersContext(), answer };
       this.#waiting.add(caller);
       addAbortListener(signal, onAbort);
       if (!this.#isRunning) this.#begin();
@@ -68,9 +70,10 @@ export class SharedRounds<T, Wish = undefined> {
   #run(): void {
     const callers = [...this.#waiting];
     this.#waiting = new Set();
-    this.#isRunning = callers.length > 0;
-    if (!this.#isRunning) return;
-    const outcome = this.#work(callers.map(({ wish }) => wish));
+    const [first] = callers;
+    this.#isRunning = first !== undefined;
+    if (first === undefined) return;
+    const outcome = first.context.runInAsyncScope(() => this.#work(callers.map(({ wish }) => wish)));
     const end = (): void => {
       for (const { answer } of callers) answer(outcome);
       this.#begin();

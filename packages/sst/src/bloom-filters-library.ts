@@ -28,6 +28,10 @@ const decoder = new TextDecoder();
 const COMMA = 0x2c;
 const BRACE = 0x7b;
 const BRACKET = 0x5b;
+/** A scan asks the filters of all blocks for the same few values, each of which takes 20 µs to hash. */
+const HASHED_MAX = 1024;
+const HASHED_LENGTH_MAX = 256;
+const hashed = new Map<string, Hashes>();
 let loaded: typeof Library | undefined;
 
 /** How large a Bloom filter is. */
@@ -53,7 +57,7 @@ export const bloomFiltersLibrary: {
   },
   decode(bytes) {
     const record = recordOf(bytes);
-    return record && (library().BloomFilter.fromJSON(record as unknown as JSON) as Membership);
+    return record && membershipOf(record);
   },
   shape(bytes) {
     const record = recordOf(bytes);
@@ -76,6 +80,35 @@ interface BloomRecord {
   readonly _nbHashes: number;
   readonly _seed: number;
   readonly _filter: { readonly size: number; readonly content: string };
+}
+
+interface Hashes {
+  readonly seed: number;
+  readonly first: number;
+  readonly second: number;
+}
+
+/** Answers as the library's filter does, which has a generator of random numbers, too: 3 KB, and 50 µs to make. */
+function membershipOf({ _size: size, _nbHashes: hashes, _seed: seed, _filter }: BloomRecord): Membership {
+  const { BitSet, Hashing } = library();
+  const [bits, hashing] = [BitSet.import(_filter), new Hashing()];
+  return {
+    has(element) {
+      const { first, second } = hashesOf(element, seed, hashing);
+      for (let hash = 0; hash < hashes; hash += 1)
+        if (!bits.has(hashing.doubleHashing(hash, first, second, size))) return false;
+      return true;
+    },
+  };
+}
+
+function hashesOf(element: string, seed: number, hashing: Library.Hashing): Hashes {
+  const known = hashed.get(element);
+  if (known?.seed === seed) return known;
+  const hashes = { seed, ...hashing.hashTwice(element, seed) };
+  if (hashed.size >= HASHED_MAX) hashed.clear();
+  if (element.length <= HASHED_LENGTH_MAX) hashed.set(element, hashes);
+  return hashes;
 }
 
 function recordOf(bytes: Uint8Array): BloomRecord | undefined {

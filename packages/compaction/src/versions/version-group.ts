@@ -10,7 +10,7 @@
  * - Nothing is allocated per version once the arrays have grown; values and the key are references into blocks.
  * - Timestamps strictly descend (while a backward collection is under way they ascend: it reverses at the end).
  */
-import { EMPTY_BYTES, emptyArray, equalSlices } from '@clortho/base';
+import { EMPTY_BYTES, emptyArray, equalSlices, pooledCopy } from '@clortho/base';
 import { NEVER, PUT, type RowKind, type RowPosition } from '@clortho/sst';
 
 /** The versions of one key. One user at a time; {@link VersionGroup.clear} makes it ready for the next key. */
@@ -67,6 +67,22 @@ export class VersionGroup {
     this.valueStarts[index] = position.valueStart;
     this.valueEnds[index] = position.valueEnd;
     this.length = index + 1;
+  }
+
+  /** Lets go of the blocks of the key and of the versions from `first` on, by copies. A value that is most of its block stays there. */
+  detach(first: number): void {
+    if (first === 0) {
+      this.keyBytes = pooledCopy(this.keyBytes, this.keyStart, this.keyEnd);
+      this.keyStart = 0;
+      this.keyEnd = this.keyBytes.length;
+    }
+    for (let index = first; index < this.length; index += 1) {
+      const view = this.value(index);
+      if (2 * view.length > view.buffer.byteLength) continue;
+      this.valueBytes[index] = pooledCopy(view, 0, view.length);
+      this.valueStarts[index] = 0;
+      this.valueEnds[index] = view.length;
+    }
   }
 
   /** Makes a put of the oldest version, an operand that is known to come to `value`. The bytes are borrowed. */

@@ -56,7 +56,7 @@ export class Committer {
   readonly #swapper: Swapper;
   readonly #rounds = new Rounds(
     () => this.#queue.batches.length > 0,
-    () => this.#round(),
+    () => (this.#queue.batches[0] as Pending).context.runInAsyncScope(() => this.#round()),
   );
   /** The last commit that was begun; never rejects. */
   #committing: Promise<void> = Promise.resolve();

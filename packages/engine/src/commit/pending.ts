@@ -1,6 +1,7 @@
 /** A batch between the call that wrote it and its outcome. */
 import { ClorthoError } from '@clortho/base';
 import type { WriteResult } from '../api.ts';
+import { type AsyncContext, callersContext } from '../async-context.ts';
 import type { ParsedBatch } from '../input/batch.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { Condition } from './condition.ts';
@@ -26,6 +27,7 @@ export class Pending implements CommitRequest {
   readonly signal: CommitRequest['signal'];
   readonly resolve: (result: WriteResult) => void;
   readonly reject: (error: unknown) => void;
+  readonly context: AsyncContext = callersContext();
   /** Must not share a group with others. */
   isAlone: boolean;
   /** Ends the group that it is part of: a larger one could not be committed as a whole. */

@@ -9,6 +9,7 @@ import { type Clock, isClorthoError, Rounds } from '@clortho/base';
 import type { Strategy, Work } from '@clortho/compaction';
 import type { ShardState } from '@clortho/manifest';
 import { Alarm } from '../alarm.ts';
+import { BACKGROUND } from '../async-context.ts';
 import type { Family } from '../catalog/family.ts';
 import { BYTES, RUNS } from '../commit/back-pressure.ts';
 import { dueOf, roomOf } from '../commit/debt.ts';
@@ -59,7 +60,7 @@ export class BackgroundCompaction {
   #lastError: string | undefined;
   readonly #rounds = new Rounds(
     () => this.#isDirty && !this.#stop.aborted,
-    () => this.#lookEverywhere(),
+    () => BACKGROUND.runInAsyncScope(() => this.#lookEverywhere()),
   );
   #isStarted = false;
   /** Something may be due that the background has not seen. */

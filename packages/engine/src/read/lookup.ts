@@ -91,6 +91,8 @@ export class Lookup {
   #recalled: Resolved | null | undefined;
   /** How many blocks were read for it. */
   #reads = 0;
+  /** So many of its versions hold no block. */
+  #detached = 0;
 
   /** The file that the last step was blocked on, … */
   get file(): FileEntry | undefined {
@@ -139,6 +141,7 @@ export class Lookup {
     this.#tiersLeft = 2;
     this.#asked = 0;
     this.#reads = 0;
+    this.#detached = 0;
   }
 
   /** Goes on until the versions are complete (ROW if there are any, else END) or a load is needed (BLOCKED). */
@@ -166,6 +169,12 @@ export class Lookup {
   /** Tells whether the last step was blocked on the block that its file has for another key as well. */
   awaitsAround(key: Uint8Array): boolean {
     return this.#cursor?.awaitsAround(key) === true && holdsKey(this.#file as FileEntry, key);
+  }
+
+  /** Lets go of the blocks in which it has found operands: a thousand lookups that wait would hold one of every run each. */
+  detach(): void {
+    if (this.#group.length > this.#detached) this.#group.detach(this.#detached);
+    this.#detached = this.#group.length;
   }
 
   /** Lets the loads of other callers go before that of its block. */

@@ -229,8 +229,10 @@ export class Lookups<T> {
     this.#turns.noteFiles((target as LookupTarget).files.delta.length);
     let step = lookup.step();
     if (step === BLOCKED && host !== undefined && lookup.follow(host)) step = lookup.step();
-    if (step === BLOCKED) this.#blocked.push(running);
-    else {
+    if (step === BLOCKED) {
+      lookup.detach();
+      this.#blocked.push(running);
+    } else {
       const value = this.#conclude(lookup, target as LookupTarget, key, this.#signal);
       if (value instanceof Promise) return value.then((found) => this.#end(running, found));
       this.#end(running, value);

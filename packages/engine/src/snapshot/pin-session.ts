@@ -13,6 +13,7 @@ import { type Clock, ClorthoError, isClorthoError, limiter, type Random } from '
 import { decodePins, encodePins, PINS_PREFIX, type Pin, type Pins, pinsKey } from '@clortho/manifest';
 import { REGISTER_BYTES_MAX, type RegisterStore } from '@clortho/registers';
 import { Alarm } from '../alarm.ts';
+import { BACKGROUND } from '../async-context.ts';
 import { closedError } from '../closed-error.ts';
 
 /** How long a session lives without being renewed. */
@@ -219,7 +220,7 @@ export class PinSession {
         await this.#write().catch(ignoreUnavailable);
       }
     };
-    renew().catch((error: unknown) => {
+    BACKGROUND.runInAsyncScope(renew).catch((error: unknown) => {
       if (!signal.aborted) this.#lose('it could not be renewed', error);
     });
   }

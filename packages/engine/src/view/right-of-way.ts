@@ -18,6 +18,7 @@ import {
   STARVING_KEY,
   type StarvingChange,
 } from '@clortho/manifest';
+import { BACKGROUND } from '../async-context.ts';
 import { finishesWithin } from '../finishes-within.ts';
 import { ignoreExpected } from '../ignore-expected.ts';
 import { SharedRounds } from '../shared-rounds.ts';
@@ -73,7 +74,8 @@ export class RightOfWay {
     if (nowMs < this.#lookMs) return;
     this.#changes = 0;
     this.#lookMs = nowMs + LOOK_MS;
-    if (this.#looks.isAtRest) this.#looks.ask(undefined).catch(ignoreExpected);
+    if (this.#looks.isAtRest)
+      BACKGROUND.runInAsyncScope(() => this.#looks.ask(undefined)).catch(ignoreExpected);
   }
 
   /** Returns what a change has to wait for, if others are known by now to starve on one of its shards: how many milliseconds that took. */

@@ -11,14 +11,15 @@ import type { CollectorDefinition, Statistics } from '../collector/collector.ts'
 import { type ByteStrings, byteStringAt } from '../column/byte-strings.ts';
 import type { CollectedStatistics } from '../file/properties.ts';
 
-/** Decodes statistics on demand and remembers those of blocks. */
+/** Decodes statistics on demand and remembers those of blocks for a while. */
 export class FileStatistics {
   readonly #index: BlockIndex;
   /** The definitions that are known here, and the column of each in the index. */
   readonly #columns: readonly (readonly [CollectorDefinition, number])[];
   readonly #stored: readonly (readonly [CollectorDefinition, Uint8Array])[];
   #file: Statistics | undefined;
-  readonly #blocks: (Statistics | undefined)[] = [];
+  /** No budget counts them, and only a decoder knows their size: they last until the garbage collector comes. */
+  #blocks: WeakRef<(Statistics | undefined)[]> | undefined;
 
   /** Matches collectors by name and version. */
   constructor(
@@ -47,7 +48,12 @@ export class FileStatistics {
 
   /** Returns the statistics of a block. */
   block(ordinal: number): Statistics {
-    let statistics = this.#blocks[ordinal];
+    let blocks = this.#blocks?.deref();
+    if (blocks === undefined) {
+      blocks = [];
+      this.#blocks = new WeakRef(blocks);
+    }
+    let statistics = blocks[ordinal];
     if (statistics === undefined) {
       const partition = this.#index.partitionOf(ordinal);
       const entry = ordinal - partition.firstBlock;
@@ -57,7 +63,7 @@ export class FileStatistics {
             [definition, byteStringAt(partition.statistics[column] as ByteStrings, entry)] as const,
         ),
       );
-      this.#blocks[ordinal] = statistics;
+      blocks[ordinal] = statistics;
     }
     return statistics;
   }
