@@ -9,7 +9,7 @@ import { open } from '../src/index.ts';
 import { BatchMemory } from '../src/input/batch-memory.ts';
 import { OpenFile } from '../src/view/open-file.ts';
 import { rowsOf } from './support/answers.ts';
-import { newBackends } from './support/backends.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 
 describe('the memory of batches', () => {
@@ -107,6 +107,33 @@ it('a store that is closed keeps no blocks, although its handle is kept', async 
   await store.close();
   expect(before - (await heldMiB())).toBeGreaterThan(30);
   await store.close();
+});
+
+it('lookups of many keys that wait hold their operands, and not the blocks of these', async () => {
+  const [rows, runs] = [1600, 4];
+  const backends = newBackends();
+  const families = { default: { merge: 'append', codec: 'none' } } as const;
+  await using writer = await open('memory:', { ...backends, families, compaction: 'manual', cacheBytes: 0 });
+  const keys = Array.from({ length: rows }, (_, row) => `${row}`.padStart(4, '0'));
+  for (let run = 0; run < runs; run += 1)
+    await writer.write(keys.map((key, row) => ({ type: 'merge', key, value: noise(row + run, 2000) })));
+  setFlagsFromString('--expose-gc');
+  const heldMiB = (): number => {
+    for (let round = 0; round < 2; round += 1) (runInNewContext('gc') as () => void)();
+    return process.memoryUsage().arrayBuffers / 2 ** 20;
+  };
+  const held = new Map<string, number>();
+  const objects = hookedObjects(backends.objects, (_, key) => held.has(key) || held.set(key, heldMiB()));
+  const local = { ...objects, isLocal: true };
+  await using store = await open('memory:', { ...backends, objects: local, readOnly: true, cacheBytes: 0 });
+  held.clear();
+  const asked = keys.filter((_, row) => row % 16 === 0);
+  const values = await store.getMany(asked);
+  expect(values).toEqual(await writer.getMany(asked));
+  // When the first and the last run are opened. Three runs have 9 MiB, the operands that are wanted of them 0.6.
+  const all = [...held.values()];
+  expect(all).toHaveLength(runs);
+  expect(Math.max(...all) - Math.min(...all)).toBeLessThan(2);
 });
 
 it('files that went with the split of their shard leave the caches', async () => {

@@ -1,6 +1,7 @@
 /** Reads that memory answers, one after the other without end: everything else gets its turn. */
 import { randomBytes } from 'node:crypto';
 import { type Clock, systemClock } from '@clortho/base';
+import { appendOperator } from '@clortho/compaction';
 import { describe, expect, it } from 'vitest';
 import { open, type Scan, type Store } from '../src/index.ts';
 import { Turns } from '../src/read/turns.ts';
@@ -88,6 +89,20 @@ describe('the event loop turns beside', () => {
     counter.stop();
     expect(counter.turns).toBeGreaterThan(25);
     await store.close();
+  });
+
+  it('many histories at the same time, whose work shows on the clock before the next one begins', async () => {
+    let now = 0;
+    const clock = { ...systemClock, monotonic: () => now };
+    const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
+      now += 0.5;
+      return appendOperator.merge(older, newer);
+    };
+    const families = { default: { merge: { name: 'slow', version: 1, merge } } };
+    await using store = await open('memory:', { clock, families, compaction: 'manual' });
+    for (const value of 'ab') await store.write([{ type: 'merge', key: 'key', value }]);
+    const histories = () => Array.from({ length: 200 }, () => count(store.history('key')));
+    expect(await turnsOf(() => Promise.all(histories()))).toBeGreaterThan(40);
   });
 
   it.each(['the store', 'a snapshot each'])(

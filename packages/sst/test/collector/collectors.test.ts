@@ -1,3 +1,6 @@
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { systemClock } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { bloom, type ValueSet } from '../../src/collector/bloom.ts';
@@ -233,4 +236,24 @@ describe('the code of a user', () => {
   it('cannot change the bounds that others will be shown', () => {
     expect(fileOf([Uint8Array.of(5)], [size]).statistics['size']).toSatisfy(Object.isFrozen);
   });
+});
+
+it('what was decoded of blocks is remembered, but does not stay with an open file', async () => {
+  const definition = minMax('x', { type: 'int8', offset: 0 });
+  let decoded = 0;
+  const decode = (bytes: Uint8Array): MinMax => {
+    decoded += 1;
+    return definition.decode(bytes);
+  };
+  const sst = fileOf(Array(100).fill(Uint8Array.of(7)), [{ ...definition, decode }]);
+  const decodes = (): number => {
+    decoded = 0;
+    for (const { statistics } of sst.blockTable()) expect(statistics).toEqual({ x: { min: 7, max: 7 } });
+    return decoded;
+  };
+  expect([decodes(), decodes()]).toEqual([sst.summary.blocks, 0]);
+  await systemClock.sleep(0);
+  setFlagsFromString('--expose-gc');
+  (runInNewContext('gc') as () => void)();
+  expect(decodes()).toBe(sst.summary.blocks);
 });
