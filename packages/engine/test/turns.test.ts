@@ -7,6 +7,7 @@ import { open, type Scan, type Store } from '../src/index.ts';
 import { Turns } from '../src/read/turns.ts';
 import { codeOf, text } from './support/answers.ts';
 import { hookedRegisters, newBackends, newGate } from './support/backends.ts';
+import { noise } from './support/noise.ts';
 import { countTurns } from './support/turns.ts';
 
 const TURN_MS_MAX = 5000;
@@ -91,7 +92,7 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 
-  it('many histories at the same time, whose work shows on the clock before the next one begins', async () => {
+  it.each(['in memory', 'that wait for one file'])('many histories %s, a few in each turn', async (where) => {
     let now = 0;
     const clock = { ...systemClock, monotonic: () => now };
     const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
@@ -99,8 +100,12 @@ describe('the event loop turns beside', () => {
       return appendOperator.merge(older, newer);
     };
     const families = { default: { merge: { name: 'slow', version: 1, merge } } };
-    await using store = await open('memory:', { clock, families, compaction: 'manual' });
-    for (const value of 'ab') await store.write([{ type: 'merge', key: 'key', value }]);
+    const options = { ...newBackends(), clock, families, compaction: 'manual' } as const;
+    await using writer = await open('memory:', options);
+    const value = noise(1, 200_000);
+    for (let run = 0; run < 2; run += 1) await writer.write([{ type: 'merge', key: 'key', value }]);
+    await using reader = await open('memory:', options);
+    const store = where === 'in memory' ? writer : reader;
     const histories = () => Array.from({ length: 200 }, () => count(store.history('key')));
     expect(await turnsOf(() => Promise.all(histories()))).toBeGreaterThan(40);
   });
