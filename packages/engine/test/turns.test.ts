@@ -110,6 +110,52 @@ describe('the event loop turns beside', () => {
     expect(await turnsOf(() => Promise.all(histories()))).toBeGreaterThan(40);
   });
 
+  const counters = Array.from({ length: 200 }, (_, row) => keyOf(row));
+  const oneByOne = async (store: Store): Promise<void> => {
+    for (const key of counters) await store.get(key);
+  };
+  it.each<[string, 'cached' | 'cold', (store: Store) => Promise<unknown>, number]>([
+    ['a scan', 'cached', (store) => count(store.scan()), 120],
+    ['gets', 'cached', oneByOne, 10],
+    ['gets at the same time', 'cold', (store) => Promise.all(counters.map((key) => store.get(key))), 10],
+    ['a getMany', 'cached', (store) => store.getMany(counters), 10],
+    ['a getMany', 'cold', (store) => store.getMany(counters), 10],
+  ])('%s of keys with many operands, %s', async (_, where, read, keysMax) => {
+    const operands = 50;
+    let now = 0;
+    const merge = (older: Uint8Array): Uint8Array => {
+      now += 1 / operands;
+      return older.slice();
+    };
+    const options = {
+      ...newBackends(),
+      clock: { ...systemClock, monotonic: () => now },
+      families: { default: { merge: { name: 'slow', version: 1, merge } } },
+      compaction: 'manual',
+      refreshMs: 1e9,
+      tuning: { blockBytes: 256 },
+    } as const;
+    await using writer = await open('memory:', options);
+    for (let run = 0; run < operands; run += 1)
+      await writer.write(counters.map((key) => ({ type: 'merge', key, value: 'x' })));
+    await using store = await open('memory:', options);
+    if (where === 'cached') await store.warm();
+    await systemClock.sleep(1);
+    // A key takes a millisecond.
+    let [last, longest, isOver] = [now, 0, false];
+    const look = (): void => {
+      [last, longest] = [now, Math.max(longest, now - last)];
+      if (!isOver) setImmediate(look);
+    };
+    const began = now;
+    look();
+    await read(store);
+    isOver = true;
+    look();
+    expect(now - began).toBeGreaterThan(0.9 * counters.length);
+    expect(longest).toBeLessThan(keysMax);
+  });
+
   it.each(['the store', 'a snapshot each'])(
     'many scans of %s, whose rows take their time only after they are gathered',
     async (of) => {

@@ -79,6 +79,7 @@ export {
   headKey,
   loadSegment,
   loadState,
+  pinnedStateLoader,
   type ShardState,
   stateOfNewShard,
   VanishedSegment,

@@ -73,6 +73,47 @@ export async function loadState(
   known: ShardState | undefined,
   signal?: AbortSignal,
 ): Promise<ShardState> {
+  const head = expectedHead(bytes, expected);
+  if (known !== undefined && head.version < known.head.version) {
+    const facts = `at=${headKey(expected.shard)} version=${head.version}`;
+    throw new ClorthoError('CLORTHO_CORRUPT', `head went back: ${facts}`);
+  }
+  const folded = foldedBefore(head, known);
+  if (known !== undefined && known.head.version >= tailStart(head)) {
+    const missed = head.tail.slice(head.tail.length - (head.version - known.head.version));
+    return { head, headBytes: bytes.length, files: missed.reduce(applyChange, known.files), folded };
+  }
+  const start = await loadFolded(objects, head, folded, signal);
+  return { head, headBytes: bytes.length, files: head.tail.reduce(applyChange, start), folded };
+}
+
+/**
+ * Returns a function that loads the states of heads which pins keep, in any order. It shares with the last one of each shard the
+ * segments that both begin with, and reads all others.
+ *
+ * @throws {ClorthoError} from that function, as {@link loadState}.
+ */
+export function pinnedStateLoader(
+  objects: ObjectStore,
+): (expected: ExpectedHead, bytes: Uint8Array, signal?: AbortSignal) => Promise<ShardState> {
+  const lasts = new Map<number, ShardState>();
+  return async (expected, bytes, signal) => {
+    const head = expectedHead(bytes, expected);
+    const last = lasts.get(head.shard);
+    const folded = new Map<string, ShardFiles>();
+    for (const [at, { id, from, to }] of head.segments.entries()) {
+      const [other, files] = [last?.head.segments[at], last?.folded.get(id)];
+      if (files === undefined || other?.id !== id || other.from !== from || other.to !== to) break;
+      folded.set(id, files);
+    }
+    const start = await loadFolded(objects, head, folded, signal);
+    const state = { head, headBytes: bytes.length, files: head.tail.reduce(applyChange, start), folded };
+    lasts.set(head.shard, state);
+    return state;
+  };
+}
+
+function expectedHead(bytes: Uint8Array, expected: ExpectedHead): Head {
   const name = headKey(expected.shard);
   const head = decodeHead(bytes, name);
   if (head.store !== expected.store || head.shard !== expected.shard) {
@@ -87,16 +128,7 @@ export async function loadState(
       `head is of another version than its register: at=${name} head=${head.version} register=${expected.version}`,
     );
   }
-  if (known !== undefined && head.version < known.head.version) {
-    throw new ClorthoError('CLORTHO_CORRUPT', `head went back: at=${name} version=${head.version}`);
-  }
-  const folded = foldedBefore(head, known);
-  if (known !== undefined && known.head.version >= tailStart(head)) {
-    const missed = head.tail.slice(head.tail.length - (head.version - known.head.version));
-    return { head, headBytes: bytes.length, files: missed.reduce(applyChange, known.files), folded };
-  }
-  const start = await loadFolded(objects, head, folded, signal);
-  return { head, headBytes: bytes.length, files: head.tail.reduce(applyChange, start), folded };
+  return head;
 }
 
 /**

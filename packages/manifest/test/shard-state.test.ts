@@ -7,7 +7,7 @@ import type { ManifestContext } from '../src/manifest-context.ts';
 import { readStates } from '../src/read-states.ts';
 import { segmentKey } from '../src/segment.ts';
 import { allFiles } from '../src/shard-files.ts';
-import { headKey, loadState, type ShardState } from '../src/shard-state.ts';
+import { headKey, loadState, pinnedStateLoader, type ShardState } from '../src/shard-state.ts';
 import { editHistories, editOf, entryOf, STORE } from './support/entries.ts';
 import { commit, createShards, headBytes, memoryContext } from './support/store.ts';
 
@@ -53,6 +53,27 @@ describe('loading a state', () => {
           for (const [id, files] of [...follower.folded, ...state.folded]) {
             expect(files).toEqual(loaded.folded.get(id));
           }
+        }
+      }),
+      { numRuns: 20 },
+    );
+  });
+
+  it('gives the same files for pins in any order, and fetches no segment that the last one began with', async () => {
+    const picks = fc.array(fc.nat(89), { minLength: 20, maxLength: 20 });
+    await fc.assert(
+      fc.asyncProperty(editHistories(90), picks, async ({ edits }, order) => {
+        const { context, state } = await newShard();
+        const states = [state];
+        for (const edit of edits) states.push(await commit(context, states.at(-1) as ShardState, edit));
+        const load = pinnedStateLoader(context.objects);
+        let last: readonly string[] = [];
+        for (const pick of order) {
+          const { head, files } = states[pick % states.length] as ShardState;
+          const [ids, gets] = [head.segments.map(({ id }) => id), context.objects.counters.gets];
+          expect((await load(at, encodeHead(head))).files).toEqual(files);
+          expect(context.objects.counters.gets - gets).toBe(ids.filter((id) => !last.includes(id)).length);
+          last = ids;
         }
       }),
       { numRuns: 20 },

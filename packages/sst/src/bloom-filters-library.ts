@@ -2,7 +2,7 @@
  * The `bloom-filters` library behind three functions: building its Bloom filter, reading it back from bytes, and how
  * large it is.
  *
- * The library is loaded on first use: importing it costs a quarter of a second.
+ * What is needed of it is loaded on first use, in 40 ms: all of it takes five times as long. It is given the same hash function as its own, forty times as fast.
  *
  * Invariants:
  * - Decoding looks at every number before the library does: its probe loops until it found as many distinct bit
@@ -12,6 +12,7 @@
 import { createRequire } from 'node:module';
 import { ClorthoError } from '@clortho/base';
 import type * as Library from 'bloom-filters';
+import { xxh64Low } from './xxh64.ts';
 
 /** Tells whether something was added, or looks as if. */
 export interface Membership {
@@ -28,11 +29,18 @@ const decoder = new TextDecoder();
 const COMMA = 0x2c;
 const BRACE = 0x7b;
 const BRACKET = 0x5b;
-/** A scan asks the filters of all blocks for the same few values, each of which takes 20 µs to hash. */
+/** A scan asks the filters of all blocks for the same few values. */
 const HASHED_MAX = 1024;
 const HASHED_LENGTH_MAX = 256;
 const hashed = new Map<string, Hashes>();
-let loaded: typeof Library | undefined;
+/** Elements of usual lengths are encoded here, at up to three bytes for a character. */
+const scratch = new Uint8Array(3 * HASHED_LENGTH_MAX);
+const scratchWords = new DataView(scratch.buffer);
+let loaded: Loaded | undefined;
+
+interface Loaded extends Pick<typeof Library, 'BitSet' | 'BloomFilter'> {
+  readonly hashing: Library.Hashing;
+}
 
 /** How large a Bloom filter is. */
 export interface BloomShape {
@@ -51,7 +59,9 @@ export const bloomFiltersLibrary: {
   shape(bytes: Uint8Array): BloomShape | undefined;
 } = {
   encode(elements, errorRate) {
-    const filter = library().BloomFilter.create(Math.max(1, elements.length), errorRate);
+    const { BloomFilter, hashing } = library();
+    const filter = BloomFilter.create(Math.max(1, elements.length), errorRate);
+    filter._hashing = hashing;
     for (const element of elements) filter.add(element);
     return encoder.encode(JSON.stringify(filter.saveAsJSON()));
   },
@@ -90,8 +100,8 @@ interface Hashes {
 
 /** Answers as the library's filter does, which has a generator of random numbers, too: 3 KB, and 50 µs to make. */
 function membershipOf({ _size: size, _nbHashes: hashes, _seed: seed, _filter }: BloomRecord): Membership {
-  const { BitSet, Hashing } = library();
-  const [bits, hashing] = [BitSet.import(_filter), new Hashing()];
+  const { BitSet, hashing } = library();
+  const bits = BitSet.import(_filter);
   return {
     has(element) {
       const { first, second } = hashesOf(element, seed, hashing);
@@ -153,8 +163,31 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) > 0;
 }
 
-function library(): typeof Library {
-  // Not with the module: in a bundle, which has no URL, this would keep everything else from being loaded.
-  loaded ??= createRequire(import.meta.url)('bloom-filters') as typeof Library;
+function library(): Loaded {
+  loaded ??= load();
   return loaded;
+}
+
+function load(): Loaded {
+  // Not with the module: in a bundle, which has no URL, this would keep everything else from being loaded.
+  const required = createRequire(import.meta.url);
+  const part = <Name extends keyof typeof Library>(path: string): (typeof Library)[Name] =>
+    required(`bloom-filters/dist/${path}.js`).default;
+  class FastHashing extends part<'Hashing'>('hashing/hashing') {
+    override serialize(element: string, seed?: number): number {
+      return seed ? hashOf(element, seed) : super.serialize(element, seed);
+    }
+  }
+  return {
+    BitSet: part<'BitSet'>('bloom/bit-set'),
+    BloomFilter: part<'BloomFilter'>('bloom/bloom-filter'),
+    hashing: new FastHashing(),
+  };
+}
+
+function hashOf(element: string, seed: number): number {
+  if (element.length <= HASHED_LENGTH_MAX)
+    return xxh64Low(scratchWords, encoder.encodeInto(element, scratch).written, seed);
+  const { buffer, byteOffset, length } = encoder.encode(element);
+  return xxh64Low(new DataView(buffer, byteOffset), length, seed);
 }

@@ -1,18 +1,40 @@
-/** Filters of the library are asked without it. */
-import { encodeUtf8 } from '@clortho/base';
+/** Filters of the library are made and asked with another hash function than its own, which comes to the same. */
+import { decodeUtf8, encodeUtf8 } from '@clortho/base';
 import library from 'bloom-filters';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bloomFiltersLibrary } from '../src/bloom-filters-library.ts';
+import { elementText } from '../src/collector/column.ts';
+import { xxh64Low } from '../src/xxh64.ts';
+
+const bytes = fc.oneof(fc.uint8Array(), fc.uint8Array({ maxLength: 300, size: 'max' }));
+const elements = fc.array(fc.oneof(fc.nat(50).map(String), bytes.map(elementText)), { minLength: 1 });
+const errorRate = fc.constantFrom(0.4, 0.01);
+
+it('the hash is that of the library, at every length and for any seed', () => {
+  const hashing = new library.Hashing();
+  const seed = fc.oneof(fc.maxSafeInteger(), fc.integer()).filter((value) => value !== 0);
+  fc.assert(
+    fc.property(fc.uint8Array({ minLength: 100, maxLength: 100 }), seed, (all, given) => {
+      for (let length = 0; length <= all.length; length += 1) {
+        const expected = hashing.serialize(all.slice(0, length).buffer, given);
+        expect(xxh64Low(new DataView(all.buffer), length, given)).toBe(expected);
+      }
+    }),
+  );
+});
+
+it('a filter has the bytes that the library alone comes to', () => {
+  fc.assert(
+    fc.property(elements, errorRate, (added, rate) => {
+      const expected = JSON.stringify(library.BloomFilter.from(added, rate).saveAsJSON());
+      expect(decodeUtf8(bloomFiltersLibrary.encode(added, rate))).toBe(expected);
+    }),
+  );
+});
 
 it('a decoded filter answers as that of the library does, also where it errs, whatever its seed', () => {
-  const element = fc.oneof(
-    fc.nat(50).map(String),
-    fc.string(),
-    fc.string({ minLength: 250, maxLength: 260 }),
-  );
-  const elements = fc.array(element, { minLength: 1, maxLength: 20 });
-  const [errorRate, seed] = [fc.constantFrom(0.4, 0.01), fc.option(fc.nat(3), { nil: undefined })];
+  const seed = fc.option(fc.integer({ min: -2, max: 2 }), { nil: undefined });
   fc.assert(
     fc.property(elements, elements, errorRate, seed, (added, others, rate, given) => {
       const filter = library.BloomFilter.from(added, rate, given);

@@ -69,19 +69,26 @@ export class VersionGroup {
     this.length = index + 1;
   }
 
-  /** Lets go of the blocks of the key and of the versions from `first` on, by copies. A value that is most of its block stays there. */
+  /** Lets go of the blocks of the key and of the versions from `first` on, by a copy; not where the values are most of their block. */
   detach(first: number): void {
     if (first === 0) {
       this.keyBytes = pooledCopy(this.keyBytes, this.keyStart, this.keyEnd);
       this.keyStart = 0;
       this.keyEnd = this.keyBytes.length;
     }
-    for (let index = first; index < this.length; index += 1) {
-      const view = this.value(index);
-      if (2 * view.length > view.buffer.byteLength) continue;
-      this.valueBytes[index] = pooledCopy(view, 0, view.length);
-      this.valueStarts[index] = 0;
-      this.valueEnds[index] = view.length;
+    for (let start = first, end = first; start < this.length; start = end) {
+      const block = this.valueBytes[start] as Uint8Array;
+      let [from, to] = [block.length, 0];
+      for (; end < this.length && this.valueBytes[end] === block; end += 1) {
+        from = Math.min(from, this.valueStarts[end] as number);
+        to = Math.max(to, this.valueEnds[end] as number);
+      }
+      if (2 * (to - from) > block.buffer.byteLength) continue;
+      this.valueBytes.fill(pooledCopy(block, from, to), start, end);
+      for (let index = start; index < end; index += 1) {
+        this.valueStarts[index] = (this.valueStarts[index] as number) - from;
+        this.valueEnds[index] = (this.valueEnds[index] as number) - from;
+      }
     }
   }
 

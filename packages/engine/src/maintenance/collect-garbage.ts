@@ -18,9 +18,9 @@ import {
   decodeHead,
   decodeShardMap,
   loadPinObject,
-  loadState,
   type ManifestContext,
   objectKey,
+  pinnedStateLoader,
   pinObjectKey,
   SHARD_MAP_KEY,
   type ShardState,
@@ -76,8 +76,13 @@ interface Collected {
   readonly oldestWaiting: string;
 }
 
-/** By pin: the keys of its object and of all that it holds, which never change. */
-type PinnedKeys = Map<string, ReadonlySet<string>>;
+/** What the pins hold that one look has read, which never changes. A pin that is let go meanwhile counts until the next look. */
+interface Pinned {
+  readonly pins: Set<string>;
+  /** Of their objects, and of all that they hold: pins have most of it in common. */
+  readonly keys: Set<string>;
+  readonly load: ReturnType<typeof pinnedStateLoader>;
+}
 
 /** Runs one pass after another; each raises the floor to what the one before recorded. */
 export class GarbageCollector {
@@ -146,8 +151,8 @@ export class GarbageCollector {
     signal: AbortSignal | undefined,
   ): Promise<Collected> {
     const { manifest, keeper } = this.#context;
-    // Pins that cannot be read are found out before anything has changed; which ones count is decided below.
-    const pinned: PinnedKeys = new Map();
+    // Pins that cannot be read are found out before anything has changed; those that came since are read below.
+    const pinned: Pinned = { pins: new Set(), keys: new Set(), load: pinnedStateLoader(manifest.objects) };
     await this.#readHeld(pinned);
     for (;;) {
       throwIfAborted(signal);
@@ -170,13 +175,13 @@ export class GarbageCollector {
       const result = { objectsDeleted: 0, bytesDeleted: 0, objectsWaiting: 0, sessions };
       return { result, oldestWaiting: LAST };
     }
-    for (const { id } of pins.pins) for (const key of pinned.get(id) ?? []) live.add(key);
+    for (const key of pinned.keys) live.add(key);
     const { oldestWaiting, ...swept } = await this.#sweep(live, limit ?? lowestFloor(shards), signal);
     return { result: { ...swept, sessions }, oldestWaiting };
   }
 
   /** Reads the pins until nobody holds everything, for a while: processes that take one snapshot after the other let go now and then. */
-  async #awaitPins(pinned: PinnedKeys, signal: AbortSignal | undefined): Promise<Held> {
+  async #awaitPins(pinned: Pinned, signal: AbortSignal | undefined): Promise<Held> {
     for (let look = 1; ; look += 1) {
       const held = await this.#readHeld(pinned);
       if (!held.everything || look >= HELD_LOOKS_MAX) return held;
@@ -185,26 +190,24 @@ export class GarbageCollector {
   }
 
   /** Reads the pins, and what they hold where `pinned` does not tell. */
-  async #readHeld(pinned: PinnedKeys): Promise<Held> {
+  async #readHeld(pinned: Pinned): Promise<Held> {
     const read = await this.#context.held.read();
-    const unknown = read.pins.map(({ id }) => id).filter((id) => !pinned.has(id));
-    await overlapping(unknown.length, PINS_AT_ONCE, async (at) => {
-      const keys = await this.#keysOfPin(unknown[at] as string);
-      if (keys !== undefined) pinned.set(unknown[at] as string, keys);
-    });
+    const unknown = read.pins.map(({ id }) => id).filter((id) => !pinned.pins.has(id));
+    await overlapping(unknown.length, PINS_AT_ONCE, (at) => this.#addPin(pinned, unknown[at] as string));
     return read;
   }
 
-  /** Returns what a pin holds. `undefined` if it was let go meanwhile: it may have lost that to another collector. */
-  async #keysOfPin(pin: string): Promise<ReadonlySet<string> | undefined> {
+  /** Adds what a pin holds. One that was let go meanwhile may have lost that to another collector. */
+  async #addPin(pinned: Pinned, pin: string): Promise<void> {
     const key = pinObjectKey(pin);
     try {
-      return await this.#readPin(key);
+      await this.#readPin(pinned, key);
+      pinned.pins.add(pin);
     } catch (error) {
       const isMissing = isClorthoError(error, 'CLORTHO_NOT_FOUND');
       if (!isMissing && !isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
       const { pins } = await this.#context.held.read();
-      if (!pins.some(({ id }) => id === pin)) return undefined;
+      if (!pins.some(({ id }) => id === pin)) return;
       if (!isMissing) throw error;
       throw new ClorthoError('CLORTHO_CORRUPT', `what a snapshot holds is missing: object=${key}`, {
         cause: error,
@@ -212,18 +215,17 @@ export class GarbageCollector {
     }
   }
 
-  async #readPin(key: string): Promise<ReadonlySet<string>> {
+  async #readPin({ keys, load }: Pinned, key: string): Promise<void> {
     const { manifest, store } = this.#context;
-    const keys = new Set([key]);
     const heads = await loadPinObject(manifest.objects, key);
     await overlapping(heads.length, SHARDS_AT_ONCE, async (at) => {
       const bytes = heads[at] as Uint8Array;
       const { shard, store: owner } = decodeHead(bytes, key);
       if (owner !== store)
         throw new ClorthoError('CLORTHO_CORRUPT', `a pin is of another store: object=${key} store=${owner}`);
-      addReferences(keys, await loadState(manifest.objects, { store, shard }, bytes, undefined));
+      addReferences(keys, await load({ store, shard }, bytes));
     });
-    return keys;
+    keys.add(key);
   }
 
   async #mapVersion(): Promise<number> {

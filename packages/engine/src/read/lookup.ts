@@ -54,6 +54,11 @@ export class LookupTarget {
     this.time = time;
     this.known = known;
   }
+
+  /** Whether a key may have operands. */
+  get mayFold(): boolean {
+    return this.family.record.merge !== undefined && this.files.delta.length > 0;
+  }
 }
 
 const NO_FILES: readonly FileEntry[] = [];

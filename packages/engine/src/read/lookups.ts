@@ -205,7 +205,7 @@ export class Lookups<T> {
 
   /** Goes on after a load. */
   async #goOnWith({ waiting }: Group): Promise<void> {
-    const turn = this.#turns.goOn(KEYS_PER_LOAD);
+    const turn = this.#pause(waiting[0] as Running, KEYS_PER_LOAD);
     if (turn !== undefined) await turn;
     for (const running of waiting) {
       if (running.riderKeys.length > 0) await this.#beginRiders(running);
@@ -229,6 +229,7 @@ export class Lookups<T> {
     this.#turns.noteFiles((target as LookupTarget).files.delta.length);
     let step = lookup.step();
     if (step === BLOCKED && host !== undefined && lookup.follow(host)) step = lookup.step();
+    this.#turns.noteVersions(lookup.versions);
     if (step === BLOCKED) {
       lookup.detach();
       this.#blocked.push(running);
@@ -237,7 +238,12 @@ export class Lookups<T> {
       if (value instanceof Promise) return value.then((found) => this.#end(running, found));
       this.#end(running, value);
     }
-    return this.#turns.goOn(1);
+    return this.#pause(running, 1);
+  }
+
+  /** All groups that have waited for a turn go on in it with a key at least: where that may take long, they queue. */
+  #pause({ target }: Running, keys: number): Promise<void> | undefined {
+    return target?.mayFold === true ? this.#turns.queue(keys) : this.#turns.goOn(keys);
   }
 
   #end(running: Running, value: T | undefined): void {

@@ -129,7 +129,7 @@ export class PointReads {
   ): Promise<T | undefined> {
     const lookup = this.#spare.pop() ?? new Lookup();
     try {
-      return await runLookup(lookup, target, key, use, this.#context.turns.look, signal);
+      return await runLookup(lookup, target, key, use, this.#context.turns, signal);
     } finally {
       this.#keep(lookup);
     }
@@ -189,8 +189,10 @@ export class PointReads {
       lookup.start(target, key, hash, writtenUpTo);
       // Operands may lie in any number of blocks, and all would be read again if the last one is not at hand.
       const mayRead = reach === 'files' && target.family.record.merge === undefined;
-      while (lookup.step() === BLOCKED) if (!mayRead || !this.#loadAtOnce(lookup)) return NOT_RESIDENT;
-      return peekResolved(lookup, target, key, this.toValue);
+      let step = lookup.step();
+      while (step === BLOCKED && mayRead && this.#loadAtOnce(lookup)) step = lookup.step();
+      this.#context.turns.noteVersions(lookup.versions);
+      return step === BLOCKED ? NOT_RESIDENT : peekResolved(lookup, target, key, this.toValue);
     } finally {
       lookup.end();
       this.#keep(lookup);

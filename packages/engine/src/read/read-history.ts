@@ -47,7 +47,7 @@ export interface HistorySpan {
 
 /** Yields the versions of `key`, without a wait as far as memory has them. `turn` is asked between files, where they are many. */
 export function* readHistory(
-  target: Omit<LookupTarget, 'folds' | 'known'>,
+  target: Pick<LookupTarget, 'tables' | 'family' | 'files'>,
   key: Uint8Array,
   span: HistorySpan,
   turn: Turn | undefined,

@@ -7,14 +7,7 @@
  *   the same times, a history below its last version; a file that is missing although it is live is `CLORTHO_CORRUPT`.
  */
 import { abortable, type Clock, type KeyInterval, throwIfAborted } from '@clortho/base';
-import {
-  allFiles,
-  type FamilyFiles,
-  horizonOf,
-  type ShardState,
-  settledTimestamp,
-  shardPosition,
-} from '@clortho/manifest';
+import { allFiles, horizonOf, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
 import type {
   Bytes,
@@ -229,7 +222,7 @@ export class Reader {
     for (const [index, key] of all.entries()) {
       const state = stateOf(start.view, key);
       const found = this.#points.peek(state, family, key, start.timestamp, now, 'memory');
-      if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, filesOf(state, family))))
+      if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, family, state)))
         return this.#loadMany(new KeyList(all), ownedRead(options), turns.goOn(all.length));
       values[index] = found;
     }
@@ -299,10 +292,8 @@ export class Reader {
     // A horizon that was given as a `Date` is the end of its millisecond.
     const from =
       options.from === undefined ? horizon : Math.max(horizon, startTimestampOf(options.from, 'from'));
-    const settled = settledTimestamp(state.head);
     const to = options.to === undefined ? below : Math.min(below, startTimestampOf(options.to, 'to'));
-    const time = { asOf: settled, expiryAt: settled, latest: false };
-    const target = new LookupTarget(this.#context, family, filesOf(state, family), time);
+    const target = { tables: this.#context.tables, family, files: filesOf(state, family) };
     const versions = options.from === undefined ? family.record.keepVersions : 0;
     return readHistory(
       target,
@@ -468,9 +459,12 @@ export class Reader {
   }
 }
 
-/** Returns for how many keys a value counts that was looked up among some files. */
-function stepsOf(value: OwnBytes | undefined, { delta }: FamilyFiles): number {
-  return (value?.length ?? 0) >= BYTES_PER_LOOK || delta.length >= FILES_PER_LOOK ? KEYS_PER_LOOK : 1;
+/** Returns for how many keys a value counts that was looked up in a shard. */
+function stepsOf(value: OwnBytes | undefined, family: Family, state: ShardState): number {
+  const isLong =
+    (value?.length ?? 0) >= BYTES_PER_LOOK ||
+    filesOf(state, family).delta.length >= (family.record.merge === undefined ? FILES_PER_LOOK : 1);
+  return isLong ? KEYS_PER_LOOK : 1;
 }
 
 /** Returns options for a call that looks at them only later, when their caller may have changed them. */

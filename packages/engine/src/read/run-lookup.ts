@@ -1,9 +1,10 @@
 /** Running a lookup to its end: at once where memory can answer, else with loads in between. */
 import { throwIfAborted } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
-import { BLOCKED, type Turn } from '@clortho/sst';
+import { BLOCKED } from '@clortho/sst';
 import type { Lookup, LookupTarget } from './lookup.ts';
 import { loadRangeDeletes } from './range-deletes.ts';
+import type { Turns } from './turns.ts';
 
 /** Memory cannot answer; the asynchronous call can. */
 export const NOT_RESIDENT: unique symbol = Symbol('not resident');
@@ -22,22 +23,26 @@ export function peekResolved<T>(
   return resolved === BLOCKED ? NOT_RESIDENT : endLookup(lookup, resolved, target, key, use);
 }
 
-/** Returns what `use` makes of the found version, or `undefined` if the key is absent; loads what is missing, and asks `look` after what took no wait. */
+/** Returns what `use` makes of the found version, or `undefined` if the key is absent; loads what is missing, and takes turns with others. */
 export async function runLookup<T>(
   lookup: Lookup,
   target: LookupTarget,
   key: Uint8Array,
   use: UseFound<T>,
-  look: Turn,
+  turns: Turns,
   signal?: AbortSignal,
 ): Promise<T | undefined> {
   lookup.start(target, key);
   try {
     while (lookup.step() === BLOCKED) {
       throwIfAborted(signal);
-      const waiting = lookup.loadAtOnce() ? look() : lookup.load(true, signal);
+      const waiting = lookup.loadAtOnce() ? turns.look() : lookup.load(true, signal);
       if (waiting !== undefined) await waiting;
+      // Many may have waited for one block, each with hundreds of operands in it.
+      const others = target.mayFold ? turns.queue(1) : undefined;
+      if (others !== undefined) await others;
     }
+    turns.noteVersions(lookup.versions);
     return await resolveLookup(lookup, target, key, use, signal);
   } finally {
     lookup.end();

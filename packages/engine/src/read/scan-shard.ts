@@ -35,6 +35,8 @@ import type { ShardRange } from './shard-cursor.ts';
 export const HIDDEN_KEYS_MAX = 1024;
 /** … or so many bytes of versions: rows that wait to be taken keep their blocks, with all else that these have. */
 const PASSED_BYTES_MAX = 1024 * 1024;
+/** To fold an operand takes as long as to pass so many. */
+const FOLD_BYTES = 1024;
 
 /** A scan in progress. */
 export class ShardScan {
@@ -144,7 +146,7 @@ export class ShardScan {
         if (resolved.owned) noteFold(target, group, resolved);
         into.addResolved(group, resolved);
       }
-      passed += group.bytesPassed;
+      passed += group.bytesPassed + FOLD_BYTES * Math.max(0, group.length - 1);
       group.clear();
       if (hidden === HIDDEN_KEYS_MAX || passed >= PASSED_BYTES_MAX) break;
     }

@@ -24,6 +24,9 @@ export const BYTES_PER_LOOK: number = 32 * 1024;
 /** A lookup among so many files takes as long as all those keys. */
 export const FILES_PER_LOOK = 256;
 
+/** So does one that folds so many operands. */
+const VERSIONS_PER_LOOK = 32;
+
 /** Rows that are taken one by one pass no clock, and many scans gather theirs before the first are taken: after so many, scans that wait do so until the next turn. */
 const ROWS_PER_TURN = 2048;
 
@@ -175,6 +178,11 @@ export class Turns {
   /** Counts a lookup that may ask every one of so many files. */
   noteFiles(files: number): void {
     if (files >= FILES_PER_LOOK) this.#noteLong();
+  }
+
+  /** Counts a lookup that has come to so many versions. */
+  noteVersions(versions: number): void {
+    if (versions >= VERSIONS_PER_LOOK) this.#noteLong();
   }
 
   /** As {@link Turns.wait}, for more keys of a call that has begun: what it reads is not refreshed any more. */

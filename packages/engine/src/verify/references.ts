@@ -6,6 +6,7 @@
  *
  * Everything is read again, whatever the process knows of it already.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { ClorthoError, isClorthoError } from '@clortho/base';
 import {
   allFiles,
@@ -14,10 +15,10 @@ import {
   type FileEntry,
   headKey,
   loadPinObject,
-  loadState,
   type ManifestContext,
   objectKey,
   PINS_PREFIX,
+  pinnedStateLoader,
   pinObjectKey,
   readStates,
   SHARD_MAP_KEY,
@@ -29,12 +30,14 @@ import { STORE_KEY } from '../catalog/record.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { VerifyFinding } from './verify-report.ts';
 
-/** A file of a shard, as one manifest lists it. */
+/** A file of a shard, as one manifest lists it. Later pins that list it alike are left out. */
 export interface ListedFile {
-  readonly state: ShardState;
   readonly entry: FileEntry;
-  /** Listed by the newest state of a shard, not only by a pin. */
-  readonly isLive: boolean;
+  readonly shard: number;
+  /** The last commit of that manifest. */
+  readonly upper: number;
+  /** The newest state of the shard, if it is that one; `undefined` for a pin. */
+  readonly live: ShardState | undefined;
 }
 
 /** What was found. */
@@ -83,12 +86,14 @@ class ReferencesReading {
   readonly #objects = new Set<string>();
   readonly #checkpoints = new Set<string>();
   readonly #findings: VerifyFinding[] = [];
+  readonly #loadPinned: ReturnType<typeof pinnedStateLoader>;
   #registers = 0;
   #pins = 0;
 
   constructor(context: ReferencesContext, signal: AbortSignal | undefined) {
     this.#context = context;
     this.#signal = signal;
+    this.#loadPinned = pinnedStateLoader(context.manifest.objects);
   }
 
   found(): References {
@@ -155,7 +160,7 @@ class ReferencesReading {
     try {
       for (const bytes of await loadPinObject(manifest.objects, key, this.#signal)) {
         const { shard } = decodeHead(bytes, key);
-        hold.add(await loadState(manifest.objects, { store, shard }, bytes, undefined, this.#signal));
+        hold.add(await this.#loadPinned({ store, shard }, bytes, this.#signal));
       }
     } catch (error) {
       const isMissing = isClorthoError(error, 'CLORTHO_NOT_FOUND');
@@ -178,11 +183,17 @@ class ReferencesReading {
       this.#objects.add(segmentKey(id));
       this.#checkpoints.add(id);
     }
+    const { shard, upper } = state.head;
     for (const entry of allFiles(state.files)) {
-      this.#objects.add(objectKey(entry.id));
-      const listed = this.#files.get(entry.id);
-      if (listed === undefined) this.#files.set(entry.id, [{ state, entry, isLive }]);
-      else listed.push({ state, entry, isLive });
+      const listed = this.#files.get(entry.id) ?? [];
+      if (listed.length === 0) {
+        this.#objects.add(objectKey(entry.id));
+        this.#files.set(entry.id, listed);
+      }
+      const isAlike = (one: ListedFile): boolean =>
+        one.shard === shard && one.upper <= upper && isDeepStrictEqual(one.entry, entry);
+      if (isLive || listed.findLast(isAlike) === undefined)
+        listed.push({ entry, shard, upper, live: isLive ? state : undefined });
     }
   }
 

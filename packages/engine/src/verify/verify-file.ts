@@ -49,7 +49,7 @@ export async function verifyFile(
   const family = context.family(entry.family);
   const findings: VerifyFinding[] = [];
   const report = (problem: VerifyProblem, message: string, one: ListedFile = listed[0]): void => {
-    findings.push({ problem, at, shard: one.state.head.shard, family: family?.record.name, message });
+    findings.push({ problem, at, shard: one.shard, family: family?.record.name, message });
   };
   if (family === undefined) report('entry', `the store has no such family: family=${entry.family}`);
   const pace = new Pace(context.clock, 1);
@@ -71,10 +71,10 @@ export async function verifyFile(
   }
   for (const one of listed) {
     for (const message of differencesOf(one.entry, sst.summary)) report('entry', message, one);
-    for (const message of impossibilitiesOf(one.entry, one.state.head.upper)) report('entry', message, one);
+    for (const message of impossibilitiesOf(one.entry, one.upper)) report('entry', message, one);
   }
   throwIfAborted(signal);
-  const live = listed.filter((one) => one.isLive);
+  const live = listed.filter((one) => one.live !== undefined);
   const showing = live.length === 0 ? listed : live;
   const isShown = (key: Uint8Array): boolean => showing.some((one) => holdsKey(one.entry, key));
   const problems = await pace.run(verifyRows(sst, { tier: entry.tier, collectors, isShown }));
@@ -104,17 +104,16 @@ async function lostRows(
   const lost: HiddenRow[] = [];
   // A filter may have taken them away.
   if (family.record.filter !== undefined) return lost;
-  for (const { state, entry } of live) {
-    const position = view.map.shards.indexOf(state.head.shard);
-    if (position === -1) continue;
+  for (const { entry, shard, live: state } of live) {
+    const position = view.map.shards.indexOf(shard);
+    if (state === undefined || position === -1) continue;
     const { start, end } = shardInterval(view, position);
     const horizon = horizonOf(state.head, entry.family);
     const files = state.files.get(entry.family) ?? NO_FILES;
-    const time = { asOf: state.head.upper, expiryAt: state.head.upper, latest: false };
     for (const row of hidden) {
       const timestamp = entry.uniform ? entry.run : row.timestamp;
       if (timestamp <= horizon || !isWithin(row.key, start, end)) continue;
-      const target = { tables, family, files, time };
+      const target = { tables, family, files };
       const span = { from: timestamp, to: timestamp + 1, horizon, versions: 0 };
       const versions = await allOf(() => readHistory(target, row.key, span, undefined, signal));
       if (versions !== undefined && !tells(versions, row.kind, timestamp)) lost.push(row);

@@ -81,7 +81,7 @@ function noteShown(
   { problems }: VerifiedFile,
 ): void {
   const { firstKey, lastKey } = problems ?? {};
-  const [one, another] = listed.filter(({ isLive }) => isLive);
+  const [one, another] = listed.filter(({ live }) => live !== undefined);
   if (firstKey === undefined || lastKey === undefined || one === undefined || another !== undefined) return;
   shown.set(one.entry, [firstKey, lastKey]);
 }

@@ -2,8 +2,10 @@
 import { encodeUtf8 } from '@clortho/base';
 import {
   decodeHead,
+  decodePinObject,
   decodeSegment,
   encodeHead,
+  encodePinObject,
   encodeSegment,
   type FileEntry,
   type Head,
@@ -384,6 +386,28 @@ describe('what is wrong inside sound files', () => {
       { problem: 'bounds', message: 'rows are hidden: rows=1 first=0x6b' },
     ]);
     await store.close();
+  });
+
+  it('is found in an entry that one of several snapshots has, and told once of those that have the same', async () => {
+    const backends = rottenBackends(newBackends());
+    const { objects, registers } = backends;
+    await using store = await open('memory:', { ...quiet, objects, registers });
+    await store.put('k', 'v', { timestamp: 1 });
+    for (let count = 0; count < 4; count += 1) await store.snapshot();
+    const keys = await objectKeys(objects, 'pin/');
+    for (const key of keys.slice(1, 3)) {
+      const heads = decodePinObject(await objects.get(key), key).map((bytes) => {
+        const head = decodeHead(bytes, key);
+        const tail = head.tail.map((edit) => ({
+          ...edit,
+          added: edit.added.map((entry) => ({ ...entry, rows: 2 })),
+        }));
+        return encodeHead({ ...head, tail });
+      });
+      backends.rot.set(key, encodePinObject(heads));
+      expect((await store.verify()).findings).toMatchObject([{ problem: 'entry' }]);
+    }
+    backends.rot.clear();
   });
 
   it('is found where a snapshot lost what it holds', async () => {

@@ -24,7 +24,7 @@ export interface ValueSet {
 }
 
 /**
- * Returns a collector of the values of a column. Costs about 20 µs per distinct value and block.
+ * Returns a collector of the values of a column. Costs about 2 µs per distinct value and block.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if the column is not one, or the rate out of bounds.
  */

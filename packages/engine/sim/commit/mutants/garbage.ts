@@ -29,7 +29,13 @@ export const GARBAGE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'garbage collection does not look at pins',
-    edits: [{ file: COLLECTOR, find: READ_HELD, replace: 'const pins = { everything: false, pins: [] };' }],
+    edits: [
+      {
+        file: COLLECTOR,
+        find: READ_HELD,
+        replace: 'const pins = { everything: false };\n        pinned.keys.clear();',
+      },
+    ],
     runsMax: 1500,
   },
   {
@@ -37,7 +43,7 @@ export const GARBAGE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: COLLECTOR,
-        find: 'addReferences(keys, await loadState(manifest.objects, { store, shard }, bytes, undefined));',
+        find: 'addReferences(keys, await load({ store, shard }, bytes));',
         replace: `for (const state of this.#context.keeper.view.shards)
                 if (state.head.shard === shard)
                     addReferences(keys, state);`,

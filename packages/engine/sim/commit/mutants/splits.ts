@@ -27,8 +27,8 @@ export const SPLIT_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: COLLECTOR,
-        find: 'const pinned = new Map();',
-        replace: 'const pinned = new Map();\n        const first = await keeper.refresh();',
+        find: 'const pinned = {',
+        replace: 'const first = await keeper.refresh();\n        const pinned = {',
       },
       { file: COLLECTOR, find: 'if ((await this.#mapVersion()) === before)', replace: 'if (before > 0)' },
       {
