@@ -171,16 +171,15 @@ function library(): Loaded {
 function load(): Loaded {
   // Not with the module: in a bundle, which has no URL, this would keep everything else from being loaded.
   const required = createRequire(import.meta.url);
-  const part = <Name extends keyof typeof Library>(path: string): (typeof Library)[Name] =>
-    required(`bloom-filters/dist/${path}.js`).default;
-  class FastHashing extends part<'Hashing'>('hashing/hashing') {
+  const part = (path: string): unknown => required(`bloom-filters/dist/${path}.js`).default;
+  class FastHashing extends (part('hashing/hashing') as typeof Library.Hashing) {
     override serialize(element: string, seed?: number): number {
       return seed ? hashOf(element, seed) : super.serialize(element, seed);
     }
   }
   return {
-    BitSet: part<'BitSet'>('bloom/bit-set'),
-    BloomFilter: part<'BloomFilter'>('bloom/bloom-filter'),
+    BitSet: part('bloom/bit-set') as typeof Library.BitSet,
+    BloomFilter: part('bloom/bloom-filter') as typeof Library.BloomFilter,
     hashing: new FastHashing(),
   };
 }
