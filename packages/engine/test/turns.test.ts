@@ -156,6 +156,28 @@ describe('the event loop turns beside', () => {
     expect(longest).toBeLessThan(keysMax);
   });
 
+  it.each<[string, (store: Store) => Promise<unknown>]>([
+    ['a get', (store) => store.get('key')],
+    ['a getMany', (store) => store.getMany(['key', 'other'])],
+    ['a history', (store) => count(store.history('key'))],
+  ])('%s of operands that are loaded, which does not wait behind later calls', async (_, read) => {
+    const families = { default: { merge: 'append' } } as const;
+    const options = { ...newBackends(), families, compaction: 'manual', refreshMs: 1e9 } as const;
+    await using writer = await open('memory:', { ...options, tuning: { headFileBytes: 0 } });
+    for (const value of 'abc') await writer.write([{ type: 'merge', key: 'key', value }]);
+    await using store = await open('memory:', { ...options, clock: hastyClock() });
+    await systemClock.sleep(1);
+    let answered = 0;
+    const first = read(store);
+    const others = Array.from({ length: 2000 }, async (_, at) => {
+      await (at % 2 === 0 ? store.getMany([]) : count(store.scan({ prefix: 'z' })));
+      answered += 1;
+    });
+    await first;
+    expect(answered).toBeLessThan(500);
+    await Promise.all(others);
+  });
+
   it.each(['the store', 'a snapshot each'])(
     'many scans of %s, whose rows take their time only after they are gathered',
     async (of) => {

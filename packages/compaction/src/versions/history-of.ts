@@ -8,7 +8,7 @@
  * - A delete at the horizon or below is not listed: what it ended is gone, or may be gone by the next read. Values that
  *   are listed because they are among the newest ones of their key may be older.
  */
-import { pooledCopy } from '@clortho/base';
+import { copyBytes } from '@clortho/base';
 import { NEVER } from '@clortho/sst';
 import { LifeValues } from './life-values.ts';
 import { type Life, livesOf } from './lives-of.ts';
@@ -20,9 +20,8 @@ export interface HistoryEntry {
   readonly timestamp: number;
   readonly kind: 'put' | 'del';
   /**
-   * The value of a put, a copy made when it is asked for, which spreading the entry does not; `undefined` for a delete. Small ones share an
-   * `ArrayBuffer`. The values of a key that grows by operands take together far more memory than its versions: ask from the newest to the
-   * oldest, and keep one at a time.
+   * The value of a put, a copy made when it is asked for, which spreading the entry does not; `undefined` for a delete. The values of a key that
+   * grows by operands take together far more memory than its versions: ask from the newest to the oldest, and keep one at a time.
    */
   readonly value: Uint8Array | undefined;
 }
@@ -41,8 +40,7 @@ class PutEntry implements HistoryEntry {
   }
 
   get value(): Uint8Array {
-    const view = this.#values.of(this.#life);
-    return pooledCopy(view, 0, view.length);
+    return copyBytes(this.#values.of(this.#life));
   }
 }
 

@@ -10,7 +10,7 @@
  * - Nothing is allocated per version once the arrays have grown; values and the key are references into blocks.
  * - Timestamps strictly descend (while a backward collection is under way they ascend: it reverses at the end).
  */
-import { EMPTY_BYTES, emptyArray, equalSlices, pooledCopy } from '@clortho/base';
+import { copyBytes, EMPTY_BYTES, emptyArray, equalSlices } from '@clortho/base';
 import { NEVER, PUT, type RowKind, type RowPosition } from '@clortho/sst';
 
 /** The versions of one key. One user at a time; {@link VersionGroup.clear} makes it ready for the next key. */
@@ -69,10 +69,13 @@ export class VersionGroup {
     this.length = index + 1;
   }
 
-  /** Lets go of the blocks of the key and of the versions from `first` on, by a copy; not where the values are most of their block. */
+  /**
+   * Lets go of the blocks of the key and of the versions from `first` on, not where the values are most of their block. The copies
+   * share no memory with what callers are given, who may transfer theirs.
+   */
   detach(first: number): void {
     if (first === 0) {
-      this.keyBytes = pooledCopy(this.keyBytes, this.keyStart, this.keyEnd);
+      this.keyBytes = copyBytes(this.keyBytes, this.keyStart, this.keyEnd);
       this.keyStart = 0;
       this.keyEnd = this.keyBytes.length;
     }
@@ -84,7 +87,7 @@ export class VersionGroup {
         to = Math.max(to, this.valueEnds[end] as number);
       }
       if (2 * (to - from) > block.buffer.byteLength) continue;
-      this.valueBytes.fill(pooledCopy(block, from, to), start, end);
+      this.valueBytes.fill(copyBytes(block, from, to), start, end);
       for (let index = start; index < end; index += 1) {
         this.valueStarts[index] = (this.valueStarts[index] as number) - from;
         this.valueEnds[index] = (this.valueEnds[index] as number) - from;

@@ -2,7 +2,7 @@
 import { NEVER, PUT, type RowPosition } from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { VersionGroup } from '../../src/index.ts';
+import { historyOf, VersionGroup } from '../../src/index.ts';
 
 const BLOCK_BYTES = 100;
 
@@ -51,4 +51,23 @@ it('versions that are detached, some at a time, keep key and values, and no bloc
       expect(blocks.map(({ bytes }) => bytes).filter((bytes) => referenced.has(bytes))).toEqual(held);
     }),
   );
+});
+
+it('neither what is detached nor the values of a history share memory, which a caller could transfer', () => {
+  const bytes = new Uint8Array(1000);
+  const row = {
+    keyBytes: bytes,
+    keyStart: 0,
+    keyEnd: 100,
+    valueBytes: bytes,
+    valueStart: 100,
+    valueEnd: 200,
+  };
+  const position = { ...row, kind: PUT, timestamp: 1, endTimestamp: NEVER } as RowPosition;
+  const group = new VersionGroup();
+  group.begin(position);
+  group.push(position);
+  group.detach(0);
+  const copies = [group.keyBytes, group.value(0), historyOf(group, 0, NEVER, {})[0]?.value];
+  expect(copies.map((copy) => copy?.buffer.byteLength)).toEqual([100, 100, 100]);
 });

@@ -243,7 +243,7 @@ export class Lookups<T> {
 
   /** All groups that have waited for a turn go on in it with a key at least: where that may take long, they queue. */
   #pause({ target }: Running, keys: number): Promise<void> | undefined {
-    return target?.mayFold === true ? this.#turns.queue(keys) : this.#turns.goOn(keys);
+    return target?.mayFold === true ? this.#turns.queueBegun(keys) : this.#turns.goOn(keys);
   }
 
   #end(running: Running, value: T | undefined): void {

@@ -254,7 +254,7 @@ export class Reader {
           if (page instanceof Promise) {
             await page;
             // Many may have waited for the same.
-            const others = turns.queueScan();
+            const others = turns.queueBegun(KEYS_PER_LOOK);
             if (others !== undefined) await abortable(others, options.signal);
             continue;
           }

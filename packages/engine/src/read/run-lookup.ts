@@ -39,7 +39,7 @@ export async function runLookup<T>(
       const waiting = lookup.loadAtOnce() ? turns.look() : lookup.load(true, signal);
       if (waiting !== undefined) await waiting;
       // Many may have waited for one block, each with hundreds of operands in it.
-      const others = target.mayFold ? turns.queue(1) : undefined;
+      const others = target.mayFold ? turns.queueBegun(1) : undefined;
       if (others !== undefined) await others;
     }
     turns.noteVersions(lookup.versions);

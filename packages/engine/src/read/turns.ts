@@ -6,7 +6,7 @@
  *     0              1 ms                   └── the next turn of the loop ┘
  *
  * Calls that wait go on in the order in which they came, some at a time and while the turn lasts: thousands may have come at once, and each may
- * have a block to decode. Scans have a queue of their own, and both move in every turn: a chunk takes as long as a thousand keys.
+ * have a block to decode. Scans have a queue of their own, for a chunk takes as long as a thousand keys, and so have reads that have begun. All move in every turn.
  *
  * Stores on one event loop take their turns one after the other. Where many are busy, each has a shorter one.
  *
@@ -110,6 +110,7 @@ export class Turns {
   #isBusy = false;
   #refreshed: Promise<void> | undefined;
   readonly #calls = new Queue(this.look);
+  readonly #begun = new Queue(this.look);
   readonly #scans = new Queue(
     () => this.look() ?? (this.#rows >= this.shareOf(ROWS_PER_TURN) ? this.#useUp() : undefined),
   );
@@ -148,6 +149,11 @@ export class Turns {
   /** As {@link Turns.goOn}, behind all calls that wait already. */
   queue(keys: number): Promise<void> | undefined {
     return this.goOn(keys) && this.#calls.join(keys);
+  }
+
+  /** As {@link Turns.goOn}, where many go on at once with work that may take long: one after the other, and not behind calls that have not begun. */
+  queueBegun(keys: number): Promise<void> | undefined {
+    return this.goOn(keys) && this.#begun.join(keys);
   }
 
   /** Returns what a scan has to wait for before it gathers more rows, behind other scans. They go on one at a time. */
@@ -208,6 +214,7 @@ export class Turns {
   #noteLong(): void {
     this.#keys = KEYS_PER_LOOK;
     this.#calls.releasedKeys = 1;
+    this.#begun.releasedKeys = 1;
   }
 
   #begin(): void {
