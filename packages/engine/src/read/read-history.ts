@@ -66,7 +66,7 @@ export function* readHistory(
       rangeDeletes = rangeDeletesOf(tables, files.delta);
     }
     for (const page of pagesOf(stored, family.rulesWith(rangeDeletes), read, signal))
-      yield page instanceof Promise ? page : page.filter(({ timestamp }) => timestamp < span.to);
+      yield Array.isArray(page) ? page.filter(({ timestamp }) => timestamp < span.to) : page;
   } finally {
     stored.close();
   }

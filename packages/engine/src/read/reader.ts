@@ -251,7 +251,7 @@ export class Reader {
       const state = stateOf(view, key);
       try {
         for (const page of this.#historyIn(state, family, key, options, below)) {
-          if (page instanceof Promise) {
+          if (!Array.isArray(page)) {
             await page;
             // Many may have waited for the same.
             const others = turns.queueBegun(KEYS_PER_LOOK);
@@ -461,6 +461,7 @@ export class Reader {
 
 /** Returns for how many keys a value counts that was looked up in a shard. */
 function stepsOf(value: OwnBytes | undefined, family: Family, state: ShardState): number {
+  // With operands, one file is enough.
   const isLong =
     (value?.length ?? 0) >= BYTES_PER_LOOK ||
     filesOf(state, family).delta.length >= (family.record.merge === undefined ? FILES_PER_LOOK : 1);

@@ -6,7 +6,8 @@
  *     0              1 ms                   └── the next turn of the loop ┘
  *
  * Calls that wait go on in the order in which they came, some at a time and while the turn lasts: thousands may have come at once, and each may
- * have a block to decode. Scans have a queue of their own, for a chunk takes as long as a thousand keys, and so have reads that have begun. All move in every turn.
+ * have a block to decode. Scans have a queue of their own, for a chunk takes as long as a thousand keys, and so have reads that have begun.
+ * All move in every turn.
  *
  * Stores on one event loop take their turns one after the other. Where many are busy, each has a shorter one.
  *
@@ -23,7 +24,6 @@ const KEYS_PER_LOOK = 32;
 export const BYTES_PER_LOOK: number = 32 * 1024;
 /** A lookup among so many files takes as long as all those keys. */
 export const FILES_PER_LOOK = 256;
-
 /** So does one that folds so many operands. */
 const VERSIONS_PER_LOOK = 32;
 

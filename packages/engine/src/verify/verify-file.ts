@@ -128,8 +128,8 @@ async function allOf(read: () => HistoryPages): Promise<readonly HistoryEntry[] 
     try {
       const all: HistoryEntry[] = [];
       for (const page of read()) {
-        if (page instanceof Promise) await page;
-        else for (const version of page) all.push(entryOf(version));
+        if (Array.isArray(page)) for (const version of page) all.push(entryOf(version));
+        else await page;
       }
       return all;
     } catch (error) {
