@@ -60,16 +60,17 @@ describe('loading a state', () => {
   });
 
   it('gives the same files for pins in any order, and fetches no segment that the last one began with', async () => {
-    const picks = fc.array(fc.nat(89), { minLength: 20, maxLength: 20 });
+    const { context, state } = await newShard();
+    const states = [state];
+    for (let step = 0; step < 30; step += 1)
+      states.push(await commitMany(context, states.at(-1) as ShardState, 11));
+    expect(states.some(({ head }) => head.segments.length > 1)).toBe(true);
     await fc.assert(
-      fc.asyncProperty(editHistories(90), picks, async ({ edits }, order) => {
-        const { context, state } = await newShard();
-        const states = [state];
-        for (const edit of edits) states.push(await commit(context, states.at(-1) as ShardState, edit));
+      fc.asyncProperty(fc.array(fc.nat(30), { minLength: 10 }), async (order) => {
         const load = pinnedStateLoader(context.objects);
         let last: readonly string[] = [];
         for (const pick of order) {
-          const { head, files } = states[pick % states.length] as ShardState;
+          const { head, files } = states[pick] as ShardState;
           const [ids, gets] = [head.segments.map(({ id }) => id), context.objects.counters.gets];
           expect((await load(at, encodeHead(head))).files).toEqual(files);
           expect(context.objects.counters.gets - gets).toBe(ids.filter((id) => !last.includes(id)).length);
@@ -78,6 +79,16 @@ describe('loading a state', () => {
       }),
       { numRuns: 20 },
     );
+  });
+
+  it('refuses a pin that names the segment of the last one for other versions', async () => {
+    const { context, state } = await newShard();
+    const { head } = await commitMany(context, state, 20);
+    const load = pinnedStateLoader(context.objects);
+    await load(at, encodeHead(head));
+    const segments = head.segments.map((segment) => ({ ...segment, to: segment.to + 1 }));
+    const forged = encodeHead({ ...head, version: head.version + 1, segments });
+    await expect(load(at, forged)).rejects.toThrow('checkpoint segment belongs elsewhere');
   });
 
   it('asks for nothing while the tail reaches back to what is known', async () => {

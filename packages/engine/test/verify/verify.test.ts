@@ -388,27 +388,38 @@ describe('what is wrong inside sound files', () => {
     await store.close();
   });
 
-  it('is found in an entry that one of several snapshots has, and told once of those that have the same', async () => {
-    const backends = rottenBackends(newBackends());
-    const { objects, registers } = backends;
-    await using store = await open('memory:', { ...quiet, objects, registers });
-    await store.put('k', 'v', { timestamp: 1 });
-    for (let count = 0; count < 4; count += 1) await store.snapshot();
-    const keys = await objectKeys(objects, 'pin/');
-    for (const key of keys.slice(1, 3)) {
-      const heads = decodePinObject(await objects.get(key), key).map((bytes) => {
-        const head = decodeHead(bytes, key);
-        const tail = head.tail.map((edit) => ({
+  it.each<[string, (head: Head) => Head]>([
+    [
+      'an entry',
+      (head) => ({
+        ...head,
+        tail: head.tail.map((edit) => ({
           ...edit,
           added: edit.added.map((entry) => ({ ...entry, rows: 2 })),
-        }));
-        return encodeHead({ ...head, tail });
-      });
-      backends.rot.set(key, encodePinObject(heads));
-      expect((await store.verify()).findings).toMatchObject([{ problem: 'entry' }]);
-    }
-    backends.rot.clear();
-  });
+        })),
+      }),
+    ],
+    ['the last commit', (head) => ({ ...head, upper: 5 })],
+  ])(
+    'is found in %s that one of several snapshots has, and told once of those that have the same',
+    async (_, damaged) => {
+      const backends = rottenBackends(newBackends());
+      const { objects, registers } = backends;
+      await using store = await open('memory:', { ...quiet, objects, registers });
+      await store.put('k', 'v', { timestamp: 10 });
+      for (let count = 0; count < 4; count += 1) await store.snapshot();
+      const keys = await objectKeys(objects, 'pin/');
+      for (const key of keys.slice(1, 3)) {
+        const heads = decodePinObject(await objects.get(key), key);
+        backends.rot.set(
+          key,
+          encodePinObject(heads.map((bytes) => encodeHead(damaged(decodeHead(bytes, key))))),
+        );
+        expect((await store.verify()).findings).toMatchObject([{ problem: 'entry' }]);
+      }
+      backends.rot.clear();
+    },
+  );
 
   it('is found where a snapshot lost what it holds', async () => {
     const backends = rottenBackends(newBackends());

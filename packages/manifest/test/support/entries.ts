@@ -121,33 +121,35 @@ export function editHistories(editsMax: number): fc.Arbitrary<EditHistory> {
     tier: fc.constantFrom(...TIERS),
     lower: fc.uint8Array({ maxLength: 2, max: 3 }),
   });
-  return fc.array(fc.array(step, { maxLength: 5 }), { minLength: 1, maxLength: editsMax }).map((drawn) => {
-    let live = new Map<string, FileEntry>();
-    let number = 0;
-    const history = { edits: [] as Edit[], live: [live] };
-    for (const steps of drawn) {
-      const added: FileEntry[] = [];
-      const removed: FileReference[] = [];
-      const before = [...live.values()];
-      live = new Map(live);
-      for (const { kind, pick, family, tier, lower } of steps) {
-        if (kind === 'add') {
-          number += 1;
-          const run = tier === 'delta' ? pick : 0;
-          const content = pick % 2 === 0 ? undefined : Uint8Array.of(pick % 256);
-          const times = { run, minTimestamp: run, maxTimestamp: run };
-          added.push(entryOf(number, { family, tier, lower, ...times, content }));
-        } else {
-          const file = before[pick % before.length];
-          if (file === undefined || !live.delete(file.id)) continue;
-          removed.push(referenceOf(file));
-          if (kind === 'move') added.push({ ...file, tier, level: file.level + 1 });
+  return fc
+    .array(fc.array(step, { maxLength: 5 }), { minLength: 1, maxLength: editsMax, size: 'max' })
+    .map((drawn) => {
+      let live = new Map<string, FileEntry>();
+      let number = 0;
+      const history = { edits: [] as Edit[], live: [live] };
+      for (const steps of drawn) {
+        const added: FileEntry[] = [];
+        const removed: FileReference[] = [];
+        const before = [...live.values()];
+        live = new Map(live);
+        for (const { kind, pick, family, tier, lower } of steps) {
+          if (kind === 'add') {
+            number += 1;
+            const run = tier === 'delta' ? pick : 0;
+            const content = pick % 2 === 0 ? undefined : Uint8Array.of(pick % 256);
+            const times = { run, minTimestamp: run, maxTimestamp: run };
+            added.push(entryOf(number, { family, tier, lower, ...times, content }));
+          } else {
+            const file = before[pick % before.length];
+            if (file === undefined || !live.delete(file.id)) continue;
+            removed.push(referenceOf(file));
+            if (kind === 'move') added.push({ ...file, tier, level: file.level + 1 });
+          }
         }
+        for (const file of added) live.set(file.id, file);
+        history.edits.push(editOf(history.edits.length + 1, added, removed));
+        history.live.push(live);
       }
-      for (const file of added) live.set(file.id, file);
-      history.edits.push(editOf(history.edits.length + 1, added, removed));
-      history.live.push(live);
-    }
-    return history;
-  });
+      return history;
+    });
 }
