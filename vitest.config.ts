@@ -31,6 +31,7 @@ export default defineConfig({
       'scripts/test/equal-bytes.ts',
       'scripts/test/leave-nothing.ts',
       'scripts/test/report-in-time.ts',
+      'scripts/test/stated-lengths.ts',
     ],
     // By default one core stays idle, which is half of a small machine. And a third of the time, tests only wait.
     maxWorkers: Math.ceil(availableParallelism() * 1.5),
