@@ -183,7 +183,7 @@ export class OutputStream implements CurrentSink {
     const left = this.#identity.expectedBytes - this.#finishedBytes;
     if (left <= 0) return 0;
     const bytes = Math.min(left, this.#settings.targetFileBytes);
-    return Math.ceil(bytes * (1 + EXPECTED_SLACK)) + EXPECTED_SLACK_BYTES;
+    return Math.ceil(bytes * (1 + EXPECTED_SLACK) + Math.min(bytes / 2, EXPECTED_SLACK_BYTES));
   }
 
   /** Counts what was appended, and looks now and then whether the file is full. */

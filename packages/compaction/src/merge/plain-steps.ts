@@ -90,6 +90,8 @@ export class PlainSteps implements MergeSteps {
       } else {
         invariant(stop === MERGED, 'a merge of blocks stops for what is known', stop);
         this.isAtEnd = true;
+        // Its outputs may take long to be stored, and meanwhile every other merge would need an instance of its own.
+        merge.release();
         break;
       }
     }

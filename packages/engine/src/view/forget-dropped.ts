@@ -3,7 +3,13 @@ import { allFiles, type FamilyFiles, type FileEntry, NO_FILES } from '@clortho/m
 import { type StoreView, stateOfShard } from './store-view.ts';
 import type { Tables } from './tables.ts';
 
-/** Forgets the files that are in `before` and neither in `after` nor in `others`. Costs nothing for tiers that did not change. */
+/** A tier of fewer files is looked through. */
+const INDEXED_FILES_MIN = 64;
+
+/** The ids of larger tiers, which outlast many merges elsewhere. */
+const idsOfTiers = new WeakMap<readonly FileEntry[], ReadonlySet<string>>();
+
+/** Forgets the files that are in `before` and neither in `after` nor in `others`. It does not take longer for the files of tiers that did not change. */
 export function forgetDropped(
   tables: Tables,
   before: StoreView,
@@ -22,10 +28,34 @@ export function forgetDropped(
   }
   if (gone.size === 0) return;
   // Shards that were one share files until each has merged its part.
-  if (after.shards.length > 1) for (const id of idsIn(after)) gone.delete(id);
-  for (const view of others) if (gone.size > 0) for (const id of idsIn(view)) gone.delete(id);
+  if (after.shards.length > 1) deleteListed(gone, after);
+  for (const view of others) deleteListed(gone, view);
   tables.forget([...gone.values()]);
   tables.forgetStrays(() => new Set(idsIn(after)));
+}
+
+/** Takes out of `gone` what a view lists. */
+function deleteListed(gone: Map<string, FileEntry>, { shards }: StoreView): void {
+  const families = new Set(Array.from(gone.values(), ({ family }) => family));
+  for (const { files } of shards) {
+    for (const family of families) {
+      const tree = files.get(family) ?? NO_FILES;
+      for (const tier of TIERS) deleteListedIn(gone, tree[tier]);
+    }
+  }
+}
+
+function deleteListedIn(gone: Map<string, FileEntry>, tier: readonly FileEntry[]): void {
+  if (tier.length < Math.max(INDEXED_FILES_MIN, gone.size)) {
+    for (const { id } of tier) gone.delete(id);
+    return;
+  }
+  let ids = idsOfTiers.get(tier);
+  if (ids === undefined) {
+    ids = new Set(tier.map(({ id }) => id));
+    idsOfTiers.set(tier, ids);
+  }
+  for (const id of gone.keys()) if (ids.has(id)) gone.delete(id);
 }
 
 function* idsIn({ shards }: StoreView): Generator<string> {
