@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   type ModelFamily,
   type ModelOperation,
@@ -21,6 +21,16 @@ const families: Record<string, ModelFamily> = {
 const splits = [Uint8Array.of(0x61), Uint8Array.of(0xff)];
 
 describe('store commands', () => {
+  it('are as long and as large as is asked for, with the settings that fast-check comes with', () => {
+    const settings = fc.readConfigureGlobal();
+    onTestFinished(() => fc.configureGlobal(settings));
+    fc.resetConfigureGlobal();
+    const drawn = fc.sample(storeCommands({ commandsMax: 80, operationsMax: 40 }), { numRuns: 50, seed: 1 });
+    const batches = drawn.flat().flatMap((command) => (command.type === 'write' ? [command.operations] : []));
+    expect(Math.max(...drawn.map(({ length }) => length))).toBeGreaterThan(60);
+    expect(Math.max(...batches.map(({ length }) => length))).toBe(40);
+  });
+
   it('find nothing wrong with a right store with external time', async () => {
     await fc.assert(
       fc.asyncProperty(storeCommands({ families }), async (commands) => {

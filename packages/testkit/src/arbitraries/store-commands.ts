@@ -72,6 +72,7 @@ function commandArbitraries(
       operations: fc.array(operations(families, key, options.value ?? smallValues()), {
         minLength: 1,
         maxLength: options.operationsMax ?? 6,
+        size: 'max',
       }),
       stepMicros: fc.oneof(
         fc.constantFrom(0, 1, 2),
