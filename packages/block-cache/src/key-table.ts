@@ -9,12 +9,18 @@
  * Cache keys exceed 31 bits, and a `Map` keeps such numbers as heap objects: its lookups take twice as long as
  * these or more (measured at 1,000 and at 100,000 keys).
  *
+ * To grow, all keys have to move, which for a million takes a third of a second. So a large table is many small ones, chosen by
+ * the high bits of the hash, and each grows by itself.
+ *
  * Invariants:
  * - At most half of the slots are taken, so every probe ends at a free one.
  * - No free slot lies between a key's own slot and where it is: a removal shifts its followers back.
  */
 
 const SLOTS_MIN = 16;
+/** A table of so many keys is divided, into as many parts as these bits of the hash tell apart. */
+const UNDIVIDED_KEYS_MAX = 16_384;
+const PART_BITS = 8;
 
 /** A table of `size()` keys; see {@link keyTable}. */
 export interface KeyTable<T> {
@@ -31,73 +37,116 @@ export interface KeyTable<T> {
 
 /** Returns an empty table. It grows as needed and shrinks only when cleared. */
 export function keyTable<T>(): KeyTable<T> {
-  let keys = new Float64Array(SLOTS_MIN).fill(Number.NaN);
-  let values: (T | undefined)[] = Array.from({ length: SLOTS_MIN });
-  let mask = SLOTS_MIN - 1;
+  let parts = [new Slots<T>()];
   let size = 0;
 
-  // The slot that holds `key`, or the free one where it belongs.
-  const find = (key: number): number => {
-    let slot = hash(key) & mask;
-    for (let held = keys[slot] as number; held === held && held !== key; held = keys[slot] as number) {
-      slot = (slot + 1) & mask;
-    }
-    return slot;
+  const partOf = (hashed: number): Slots<T> =>
+    parts[(hashed >>> (32 - PART_BITS)) & (parts.length - 1)] as Slots<T>;
+
+  const set = (key: number, value: T): boolean => {
+    const hashed = hash(key);
+    return partOf(hashed).set(key, hashed, value);
   };
 
-  const resize = (slots: number): void => {
-    const oldKeys = keys;
-    const oldValues = values;
-    keys = new Float64Array(slots).fill(Number.NaN);
-    values = Array.from({ length: slots });
-    mask = slots - 1;
-    for (let old = 0; old < oldKeys.length; old += 1) {
-      const key = oldKeys[old] as number;
-      if (Number.isNaN(key)) continue;
-      const slot = find(key);
-      keys[slot] = key;
-      values[slot] = oldValues[old];
-    }
+  const divide = (): void => {
+    const whole = parts[0] as Slots<T>;
+    parts = Array.from({ length: 2 ** PART_BITS }, () => new Slots<T>());
+    whole.forEach(set);
   };
 
   return {
     size: () => size,
-    get: (key) => values[find(key)],
+    get(key) {
+      const hashed = hash(key);
+      return partOf(hashed).get(key, hashed);
+    },
     set(key, value) {
-      let slot = find(key);
-      if (keys[slot] !== key) {
-        size += 1;
-        if (size * 2 > keys.length) {
-          resize(keys.length * 2);
-          slot = find(key);
-        }
-        keys[slot] = key;
-      }
-      values[slot] = value;
+      if (size === UNDIVIDED_KEYS_MAX && parts.length === 1) divide();
+      if (set(key, value)) size += 1;
     },
     delete(key) {
-      let hole = find(key);
-      if (keys[hole] !== key) return;
-      size -= 1;
-      for (let slot = (hole + 1) & mask; ; slot = (slot + 1) & mask) {
-        const follower = keys[slot] as number;
-        if (Number.isNaN(follower)) break;
-        // It may move back unless that would put it before its own slot (distances wrap around).
-        const own = hash(follower) & mask;
-        if (((slot - own) & mask) < ((slot - hole) & mask)) continue;
-        keys[hole] = follower;
-        values[hole] = values[slot];
-        hole = slot;
-      }
-      keys[hole] = Number.NaN;
-      values[hole] = undefined;
+      const hashed = hash(key);
+      if (partOf(hashed).delete(key, hashed)) size -= 1;
     },
     clear() {
       size = 0;
-      keys = keys.subarray(0, 0);
-      resize(SLOTS_MIN);
+      parts = [new Slots<T>()];
     },
   };
+}
+
+/** The slots of a table, or of a part of one. Keys come with their {@link hash}. */
+class Slots<T> {
+  #keys = new Float64Array(SLOTS_MIN).fill(Number.NaN);
+  #values = new Array<T | undefined>(SLOTS_MIN).fill(undefined);
+  #taken = 0;
+
+  get(key: number, hashed: number): T | undefined {
+    return this.#values[find(this.#keys, key, hashed)];
+  }
+
+  /** Tells whether the key is new. */
+  set(key: number, hashed: number, value: T): boolean {
+    const slot = find(this.#keys, key, hashed);
+    const isNew = this.#keys[slot] !== key;
+    this.#keys[slot] = key;
+    this.#values[slot] = value;
+    if (isNew) this.#taken += 1;
+    if (2 * this.#taken > this.#keys.length) this.#grow();
+    return isNew;
+  }
+
+  /** Tells whether the key was there. */
+  delete(key: number, hashed: number): boolean {
+    const keys = this.#keys;
+    const values = this.#values;
+    const mask = keys.length - 1;
+    let hole = find(keys, key, hashed);
+    if (keys[hole] !== key) return false;
+    this.#taken -= 1;
+    for (let slot = (hole + 1) & mask; ; slot = (slot + 1) & mask) {
+      const follower = keys[slot] as number;
+      if (Number.isNaN(follower)) break;
+      // It may move back unless that would put it before its own slot (distances wrap around).
+      const own = hash(follower) & mask;
+      if (((slot - own) & mask) < ((slot - hole) & mask)) continue;
+      keys[hole] = follower;
+      values[hole] = values[slot];
+      hole = slot;
+    }
+    keys[hole] = Number.NaN;
+    values[hole] = undefined;
+    return true;
+  }
+
+  forEach(visit: (key: number, value: T) => unknown): void {
+    for (let slot = 0; slot < this.#keys.length; slot += 1) {
+      const key = this.#keys[slot] as number;
+      if (!Number.isNaN(key)) visit(key, this.#values[slot] as T);
+    }
+  }
+
+  #grow(): void {
+    const keys = new Float64Array(2 * this.#keys.length).fill(Number.NaN);
+    const values = new Array<T | undefined>(keys.length).fill(undefined);
+    this.forEach((key, value) => {
+      const slot = find(keys, key, hash(key));
+      keys[slot] = key;
+      values[slot] = value;
+    });
+    this.#keys = keys;
+    this.#values = values;
+  }
+}
+
+/** Returns the slot that holds `key`, or the free one where it belongs. */
+function find(keys: Float64Array, key: number, hashed: number): number {
+  const mask = keys.length - 1;
+  let slot = hashed & mask;
+  for (let held = keys[slot] as number; held === held && held !== key; held = keys[slot] as number) {
+    slot = (slot + 1) & mask;
+  }
+  return slot;
 }
 
 /** Returns 32 bits of a key. Both halves of its 53 count; the multiplication by 2^32 / phi spreads runs of consecutive keys. */

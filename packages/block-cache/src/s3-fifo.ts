@@ -28,6 +28,8 @@ const SMALL_SHARE = 0.1;
 const USES_MAX = 3;
 /** Hits in the small queue that earn a place in the main queue. */
 const USES_TO_PROMOTE = 2;
+/** After so many entries in a row were spared for their uses, the next goes all the same: else one miss may pass a whole cache three times. */
+const SPARED_MAX = 16_384;
 
 /** A synchronous weighted cache; see {@link s3Fifo}. */
 export interface S3Fifo<V> {
@@ -126,17 +128,17 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
     forget(entry);
   };
 
-  // Each step frees an entry, promotes one, or takes a use away: no more than finitely many in a row free none.
+  // Each step frees an entry, promotes one, or takes a use away.
   const makeRoom = (weight: number): void => {
     if (loan !== undefined && residentBytes() + loan.bytes + weight > bytesMax) recallLoan();
-    while (residentBytes() + weight > bytesMax) {
-      const fromSmall = small.oldest;
-      const fromMain = main.oldest;
-      if (fromSmall !== undefined && (fromMain === undefined || small.bytes >= bytesMax * SMALL_SHARE)) {
-        evictFromSmall(fromSmall);
-      } else {
-        evictFromMain(fromMain as Entry<V>);
-      }
+    for (let spared = 0; residentBytes() + weight > bytesMax; ) {
+      const isFromSmall = small.entries > 0 && (main.entries === 0 || small.bytes >= bytesMax * SMALL_SHARE);
+      const entry = (isFromSmall ? small : main).oldest as Entry<V>;
+      if (spared === SPARED_MAX) entry.uses = 0;
+      const before = evictions;
+      if (isFromSmall) evictFromSmall(entry);
+      else evictFromMain(entry);
+      spared = evictions === before ? spared + 1 : 0;
     }
   };
 
