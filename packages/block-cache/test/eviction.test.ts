@@ -22,6 +22,22 @@ describe('eviction', () => {
     expect(cache.stats()).toMatchObject({ entries: 20, evictions: 981 });
   });
 
+  it('does not pass all of a large cache for one block, although each was used', () => {
+    const blocks = 50_000;
+    const cache = blockCache<number>({ bytesMax: blocks, weigh: () => 1 });
+    for (let key = 0; key < blocks; key += 1) {
+      cache.set(key, key);
+      for (let use = 0; use < 3; use += 1) cache.get(key);
+    }
+    for (let key = 1; key <= 20; key += 1) cache.set(-key, 0);
+    const gone = Array.from({ length: blocks }, (_, key) => key).filter((key) => !cache.has(key));
+    // The first miss has spared so many, and no more.
+    expect(gone).toContain(16_384);
+    expect(cache.stats()).toMatchObject({ entries: blocks, evictions: 20 });
+    cache.set(16_384, 0);
+    expect(cache.isProtected(16_384)).toBe(true);
+  });
+
   it('follows its budget down and up, and keeps what is used or pinned', () => {
     const cache = blockCache<number>({ bytesMax: 30, weigh: () => 1 });
     for (let key = 0; key < 20; key += 1) cache.set(key, key);

@@ -1,3 +1,4 @@
+import { randomBelow, seededRandom } from '@clortho/base';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyTable } from '../src/key-table.ts';
@@ -32,6 +33,29 @@ describe('a key table', () => {
       }),
       { numRuns: 500 },
     );
+  });
+
+  it('agrees with a map while it is divided, and when it was cleared after that', () => {
+    const random = seededRandom(1);
+    const table = keyTable<number>();
+    for (let round = 0; round < 2; round += 1) {
+      const model = new Map<number, number>();
+      let differences = 0;
+      for (let count = 0; count < 200_000; count += 1) {
+        const drawn = (randomBelow(random, 200) - 100) * 2 ** 31 + randomBelow(random, 250);
+        if (table.get(drawn) !== model.get(drawn) || table.size() !== model.size) differences += 1;
+        if (count % 3 === 0) {
+          table.delete(drawn);
+          model.delete(drawn);
+        } else {
+          table.set(drawn, count);
+          model.set(drawn, count);
+        }
+      }
+      expect(differences).toBe(0);
+      expect(model.size).toBeGreaterThan(30_000);
+      table.clear();
+    }
   });
 
   it('holds many consecutive keys of many files', () => {

@@ -71,8 +71,9 @@ export interface Opened {
 
 const MIB = 1024 * 1024;
 const CACHE_BYTES = 256 * MIB;
-/** So much more is for ranges of keys in which scans found nothing. */
+/** So much more is for ranges of keys in which scans found nothing, up to a limit: to note one takes the longer, the more there are. */
 const GAP_FRACTION = 1 / 128;
+const GAP_BYTES_MAX = 8 * MIB;
 /** And so much for what operands were folded to. */
 const FOLD_FRACTION = 1 / 128;
 const CLOSE_MS_MAX = 120_000;
@@ -153,7 +154,7 @@ export class Parts {
       tables: this.tables,
       points: new PointReads({ tables: this.tables, known: this.#known, folds, turns }),
       folds,
-      gaps: new KnownGaps(cacheBytes * GAP_FRACTION, blockBytes),
+      gaps: new KnownGaps(Math.min(cacheBytes * GAP_FRACTION, GAP_BYTES_MAX), blockBytes),
       turns,
       clock: this.#clock,
       time: record.time,

@@ -131,6 +131,34 @@ describe('writes to a place where compaction has fallen behind', () => {
     expect(clock.pending).toBe(0);
   });
 
+  it('hold up no range delete that ends where their shard begins', async () => {
+    const gate = newGate();
+    const { store, clock } = await storeWith(() => gate.wait());
+    await store.splitShard(0, 'k');
+    await write(store, clock, 16, 100);
+    const deleting = (end: string) => store.write([{ type: 'deleteRange', start: 'a', end }]);
+    expect(await isDoneWithin(clock, deleting('j'), 0)).toBe(true);
+    expect(await isDoneWithin(clock, deleting('k'), 0)).toBe(true);
+    const across = deleting('k0');
+    expect(await isDoneWithin(clock, across, 1000)).toBe(false);
+    gate.open();
+    await store.close();
+    await across;
+  });
+
+  it('hold up none of those that were let through, although these need a commit each', async () => {
+    const gate = newGate();
+    const { store, clock } = await storeWith(() => gate.wait());
+    await write(store, clock, 16, 100);
+    const again = store.put('again', 'v').catch(() => store.put('again', 'v'));
+    const others = ['a', 'b', 'c'].map((key) => store.put(key, 'v', { family: 'other', ifAbsent: true }));
+    expect(await isDoneWithin(clock, Promise.all(others), 31_000)).toBe(true);
+    gate.open();
+    expect(await rowsOf(store.scan({ family: 'other' }))).toEqual(['a=v', 'b=v', 'c=v']);
+    await store.close();
+    await again;
+  });
+
   it('are refused one after the other where the next ones wait for room', async () => {
     const gate = newGate();
     const { store, clock } = await storeWith(() => gate.wait(), tuning, 10);

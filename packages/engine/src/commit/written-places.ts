@@ -5,6 +5,7 @@
  * - Operations are not changed once they wait, so it is found out once which shards of a map they go to.
  * - While the same queue is asked about, it only grows at its end, or is emptied: each batch is looked at once.
  */
+import { compareBytes, partitionPoint } from '@clortho/base';
 import { type ShardMap, shardPosition } from '@clortho/manifest';
 import type { ParsedBatch } from '../input/batch.ts';
 import type { FamilyOperations } from '../input/family-operations.ts';
@@ -68,7 +69,8 @@ function positionsOf(map: ShardMap, operations: FamilyOperations): ReadonlySet<n
   for (let index = 0; index < count; index += 1)
     positions.add(shardPosition(map, bytes.subarray(offsets[2 * index], offsets[2 * index + 1])));
   for (const { start, end } of ranges) {
-    const last = shardPosition(map, end);
+    // A shard that begins at `end` is not written to.
+    const last = partitionPoint(map.splits, (split) => compareBytes(split, end) < 0);
     for (let position = shardPosition(map, start); position <= last; position += 1) positions.add(position);
   }
   if (count >= REMEMBERED_MIN) known.set(operations, { map, positions });

@@ -488,8 +488,7 @@ function isSettledIn(view: StoreView, timestamp: number, read: KeysRead): boolea
   return true;
 }
 
-function isBeyond(view: StoreView, asOf: ReadOptions['asOf']): boolean {
-  if (asOf === undefined) return false;
+function isBeyond(view: StoreView, asOf: Timestamp): boolean {
   const timestamp = timestampOf(asOf, 'asOf');
   return view.shards.every((state) => settledTimestamp(state.head) < timestamp);
 }

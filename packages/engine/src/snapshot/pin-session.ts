@@ -66,6 +66,7 @@ export class PinSession {
   /** Of writes, in a row. */
   #failures = 0;
   readonly #repetition: Alarm;
+  readonly #closing = new AbortController();
 
   /** Creates a session that is not in the registers yet; `id` is unique. */
   constructor(registers: RegisterStore, clock: Clock, random: Random, id: string) {
@@ -133,7 +134,7 @@ export class PinSession {
       while (this.#holds > 0 && this.#clock.monotonic() < latest) await this.#clock.sleep(1);
       // Whoever was last has let go already; this makes sure.
       await this.#write().catch(ignoreUnavailable);
-      await this.#clock.sleep(RELEASE_MS);
+      await this.#clock.sleep(RELEASE_MS, this.#closing.signal);
     } finally {
       this.#release = undefined;
       this.#heldSinceMs = this.#clock.monotonic();
@@ -189,6 +190,7 @@ export class PinSession {
   async close(): Promise<void> {
     this.#stopRenewing();
     this.#repetition.stop();
+    this.#closing.abort();
     this.#pins.clear();
     // After a first write that is under way: what it held is let go, and no pin comes after it.
     this.#nextWrite = undefined;

@@ -130,8 +130,7 @@ class ReferencesReading {
       if (state.head.state === 'open') return this.#add(state, true);
       const { map } = await keeper.readMap();
       if (map.shards.includes(shard)) throw new ClorthoError('CLORTHO_CORRUPT', SEALED + headKey(shard));
-      for (const other of map.shards.filter((one) => one > shard && !this.#has(one)))
-        await this.#readShard(other);
+      for (const other of map.shards) if (other > shard && !this.#has(other)) await this.#readShard(other);
     });
   }
 
