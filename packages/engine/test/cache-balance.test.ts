@@ -10,7 +10,7 @@ const SHARE_BYTES = 64 * 1024;
 /** Rows that four shares hold one by one; their blocks would take ten times all memory. */
 const SCATTERED = 1500;
 /** Rows whose blocks take six shares. */
-const NEIGHBOURS = 2700;
+const NEIGHBOURS = 2530;
 
 const keyOf = (row: number): string => `row/${String(row).padStart(6, '0')}`;
 const valueOf = (row: number, version = 0): string => `${row}@${version}`.padEnd(100, '.');

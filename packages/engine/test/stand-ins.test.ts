@@ -92,7 +92,7 @@ it('memory answers for every row at every step, and holds little more than befor
 });
 
 it('inputs go before a block would be pushed out', async () => {
-  await using scene = await newScene({ cacheBytes: 17 * FILE_BYTES, tuning: { fileBytes: 4 * FILE_BYTES } });
+  await using scene = await newScene({ cacheBytes: 19 * FILE_BYTES, tuning: { fileBytes: 4 * FILE_BYTES } });
   await scene.write('put', every(500));
   expect(scene.peekAll().cold).toBe(0);
   const { evictions } = (await scene.store.stats()).blockCache;

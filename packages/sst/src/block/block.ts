@@ -17,8 +17,8 @@ import { NEVER, PUT, type RowKind } from '../row.ts';
 
 const { KEY_START, ROW_NUMBERS, VALUE_START } = ROW_TABLE;
 
-/** What an object and its typed arrays cost besides their elements, roughly. */
-const OVERHEAD_BYTES = 680;
+/** What a cached block costs besides the elements of its arrays, roughly: 900 bytes of V8's heap, and what V8 and the allocator note of two buffers. */
+const OVERHEAD_BYTES = 1280;
 
 /** So many rows of the row table fit into a line of the processor's cache, and more timestamps. */
 const LINE_ROWS = 5;
