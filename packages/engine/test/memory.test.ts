@@ -109,6 +109,26 @@ it('a store that is closed keeps no blocks, although its handle is kept', async 
   await store.close();
 });
 
+it('blocks of one small row take no more memory than they weigh', async () => {
+  const options = { ...newBackends(), compaction: 'manual', tuning: { blockBytes: 64, threads: 0 } } as const;
+  await using writer = await open('memory:', { ...options, cacheBytes: 0 });
+  const value = new Uint8Array(100);
+  await writer.write(Array.from({ length: 20_000 }, (_, row) => ({ type: 'put', key: `${row}`, value })));
+  setFlagsFromString('--expose-gc');
+  const usedBytes = (): number => {
+    for (let round = 0; round < 2; round += 1) (runInNewContext('gc') as () => void)();
+    const { heapUsed, arrayBuffers } = process.memoryUsage();
+    return heapUsed + arrayBuffers;
+  };
+  await using store = await open('memory:', options);
+  await store.get('0');
+  const before = usedBytes();
+  await store.warm();
+  const { blockCache } = await store.stats();
+  expect(blockCache.entries).toBe(20_000);
+  expect(usedBytes() - before).toBeLessThan(blockCache.bytes);
+});
+
 it('lookups of many keys that wait hold their operands, and not the blocks of these', async () => {
   const [rows, runs] = [1600, 4];
   const backends = newBackends();
