@@ -34,6 +34,7 @@ import { EVERYTHING, TimeCloser } from './maintenance/time-closer.ts';
 import type { Metrics } from './metrics/metrics.ts';
 import type { Backends } from './open/backends.ts';
 import type { OpenOptions } from './options.ts';
+import { Pace } from './pace.ts';
 import { KnownFolds } from './read/known-folds.ts';
 import { KnownGaps } from './read/known-gaps.ts';
 import { KnownRows } from './read/known-rows.ts';
@@ -217,12 +218,9 @@ export class Parts {
     const committed = this.committer.committedBytes;
     const put = manifest.objects.counters.bytesPut - before.objects.bytesPut + this.#heads.carriedBytes;
     const pins = options.listPins ? await this.held.list() : this.held.known;
-    return {
-      name: manifest.objects.name,
-      id: record.id,
-      time: record.time,
-      viewAgeMs: this.#clock.monotonic() - keeper.readAtMs,
-      ...treeStats(keeper.view, catalog.families, pins, { put, committed }),
+    const viewAgeMs = this.#clock.monotonic() - keeper.readAtMs;
+    // Of the same moment as the view, which may take turns of the event loop to add up.
+    const counted = {
       blockCache: this.tables.blockStats,
       rowCache: this.#known.stats,
       hashIndex: this.tables.index.stats,
@@ -236,6 +234,9 @@ export class Parts {
       backPressure: this.#pressure.stats,
       races: keeper.races.stats,
     };
+    const steps = treeStats(keeper.view, catalog.families, pins, { put, committed });
+    const tree = await new Pace(this.#clock, 1).run(steps);
+    return { name: manifest.objects.name, id: record.id, time: record.time, viewAgeMs, ...tree, ...counted };
   }
 
   /** Does what `Store.close` says; once. */

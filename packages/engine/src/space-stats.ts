@@ -5,6 +5,7 @@
  *     horizon          ─────────────────────|──────▶      ended at or below it: no read from the horizon on needs it
  *     pin                       ^                         falls between: this snapshot holds it, else it may go
  */
+import type { Steps } from '@clortho/base';
 import { droppableBefore, type FileEntry, type Pin, type ShardState } from '@clortho/manifest';
 
 /** Bytes of live files by what needs them most; files, not rows, are told apart, and each counts once, however many shards have a part of it. */
@@ -29,12 +30,12 @@ export interface Amplification {
   readonly read: number;
 }
 
-/** Returns what the bytes of some shards are good for; `kept` tells families in which versions outlast the horizon. */
-export function spaceStats(
+/** Comes to what the bytes of some shards are good for, a family of one in each step; `isKept` tells families in which versions outlast the horizon. */
+export function* spaceStats(
   shards: readonly ShardState[],
   pins: readonly Pin[],
   isKept: (family: number) => boolean,
-): SpaceStats {
+): Steps<SpaceStats> {
   const [live, history, garbage] = [
     new Map<string, number>(),
     new Map<string, number>(),
@@ -55,11 +56,18 @@ export function spaceStats(
         else if (holders.length === 0) garbage.set(file.id, file.bytes);
         for (const pin of holders) held.set(pin, (held.get(pin) ?? new Map()).set(file.id, file.bytes));
       }
+      yield;
     }
   }
-  for (const files of held.values()) for (const id of history.keys()) files.delete(id);
-  for (const id of history.keys()) garbage.delete(id);
-  for (const files of held.values()) for (const id of files.keys()) garbage.delete(id);
+  // Shards that were one may judge a file differently.
+  for (const id of garbage.keys()) if (history.has(id)) garbage.delete(id);
+  for (const files of held.values()) {
+    for (const id of files.keys()) {
+      garbage.delete(id);
+      if (history.has(id)) files.delete(id);
+    }
+    yield;
+  }
   return {
     live: sumOf(live),
     history: sumOf(history),

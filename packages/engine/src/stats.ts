@@ -1,7 +1,16 @@
 /** What a store tells about itself: its tree, its caches, its requests. */
-import { copyBytes, EMPTY_BYTES } from '@clortho/base';
+import { copyBytes, EMPTY_BYTES, type Steps } from '@clortho/base';
 import type { DiskCacheStats, RowCacheStats } from '@clortho/block-cache';
-import { type FileEntry, horizonOf, NO_FILES, type Pin, type ShardState } from '@clortho/manifest';
+import {
+  type FamilyFiles,
+  type FileEntry,
+  horizonOf,
+  NO_FILES,
+  type Pin,
+  type ShardState,
+  TIERS,
+  type Tier,
+} from '@clortho/manifest';
 import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
 import type { Family } from './catalog/family.ts';
@@ -104,61 +113,69 @@ export type TreeStats = Pick<
   'families' | 'shards' | 'totals' | 'space' | 'amplification' | 'pending'
 >;
 
-/** Returns what a view is made of. `traffic` is since the handle was opened: bytes put, and of those in committed files. */
-export function treeStats(
+/**
+ * Comes to what a view is made of, a family of a shard in each step. `traffic` is since the handle was opened: bytes put, and of those in
+ * committed files.
+ */
+export function* treeStats(
   { map, shards: states }: StoreView,
   families: readonly Family[],
   pins: readonly Pin[],
-  traffic: { readonly put: number; readonly committed: number },
-): TreeStats {
-  const shards = states.map((state, position) => {
+  { put, committed }: { readonly put: number; readonly committed: number },
+): Steps<TreeStats> {
+  const tallies = { delta: new Tally(), current: new Tally(), history: new Tally() };
+  const live = new Tally();
+  const shards: ShardStats[] = [];
+  for (const [position, { head, files }] of states.entries()) {
+    const own: FamilyStats[] = [];
+    for (const { record } of families) {
+      const tree = files.get(record.number) ?? NO_FILES;
+      own.push(familyStats(record, horizonOf(head, record.number), tree));
+      for (const tier of TIERS) tallies[tier].add(tree[tier]);
+      live.add(tree.delta).add(tree.current);
+      yield;
+    }
     const [lower = EMPTY_BYTES, upper] = [map.splits[position - 1], map.splits[position]];
+    const { shard, version, epoch, upper: lastCommit, floor } = head;
     const bounds = { lower: copyBytes(lower), upper: upper && copyBytes(upper) };
-    return shardStats(state, bounds, families);
-  });
+    shards.push({ shard, ...bounds, version, epoch, lastCommit, floor, families: own });
+  }
   const places = shards.flatMap((shard) => shard.families);
-  const total = (tier: keyof StoreStats['totals']): TierStats => ({
-    ...tierStats(places.flatMap(({ entries }) => entries.filter((file) => file.tier === tier))),
+  const total = (tier: Tier): TierStats => ({
     runs: places.reduce((sum, place) => sum + place[tier].runs, 0),
+    ...tallies[tier].sums,
   });
-  const totals = { delta: total('delta'), current: total('current'), history: total('history') };
   const keeping = new Set(
     families.filter(({ record }) => record.keepVersions > 0).map(({ record }) => record.number),
   );
+  const liveBytes = live.sums.bytes;
   return {
     families: families.map((family) => family.record),
     shards,
-    totals,
-    space: spaceStats(states, pins, (family) => keeping.has(family)),
-    amplification: amplificationOf(places, traffic),
-    pending: pendingIn(states),
+    totals: { delta: total('delta'), current: total('current'), history: total('history') },
+    space: yield* spaceStats(states, pins, (family) => keeping.has(family)),
+    amplification: {
+      write: committed === 0 ? undefined : put / committed,
+      space: liveBytes === 0 ? undefined : (liveBytes + tallies.history.sums.bytes) / liveBytes,
+      read: places.reduce((most, one) => Math.max(most, one.delta.runs + one.current.runs), 0),
+    },
+    pending: yield* pendingIn(states),
   };
 }
 
-function shardStats(
-  { head, files }: ShardState,
-  bounds: { readonly lower: Uint8Array; readonly upper: Uint8Array | undefined },
-  families: readonly Family[],
-): ShardStats {
+function familyStats(
+  { name, kind }: FamilyRecord,
+  horizon: number,
+  { delta, current, history }: FamilyFiles,
+): FamilyStats {
   return {
-    shard: head.shard,
-    ...bounds,
-    version: head.version,
-    epoch: head.epoch,
-    lastCommit: head.upper,
-    floor: head.floor,
-    families: families.map(({ record }) => {
-      const { delta, current, history } = files.get(record.number) ?? NO_FILES;
-      return {
-        family: record.name,
-        kind: record.kind,
-        horizon: horizonOf(head, record.number),
-        delta: tierStats(delta),
-        current: { ...tierStats(current), runs: Math.min(1, current.length) },
-        history: { ...tierStats(history), runs: Math.min(1, history.length) },
-        entries: [...delta, ...current, ...history].map(withHiddenContent),
-      };
-    }),
+    family: name,
+    kind,
+    horizon,
+    delta: { runs: new Set(delta.map(({ run }) => run)).size, ...new Tally().add(delta).sums },
+    current: { runs: Math.min(1, current.length), ...new Tally().add(current).sums },
+    history: { runs: Math.min(1, history.length), ...new Tally().add(history).sums },
+    entries: [...delta, ...current, ...history].map(withHiddenContent),
   };
 }
 
@@ -169,35 +186,32 @@ function withHiddenContent(file: FileEntry): FileEntry {
     : Object.defineProperty({ ...file }, 'content', { enumerable: false });
 }
 
-function pendingIn(shards: readonly ShardState[]): Debt {
-  const places = shards.flatMap(({ files }) => [...files.values()]);
-  const debts = places.map(({ delta }) => debtOf(delta));
-  const sumOf = (field: keyof Debt): number => debts.reduce((sum, debt) => sum + debt[field], 0);
-  const { bytes } = tierStats(places.flatMap(({ delta }) => delta.filter(({ level }) => level === 0)));
-  return { runs: sumOf('runs'), bytes, contentBytes: sumOf('contentBytes') };
-}
-
-function amplificationOf(
-  places: readonly FamilyStats[],
-  { put, committed }: Parameters<typeof treeStats>[3],
-): Amplification {
-  const files = places.flatMap(({ entries }) => entries);
-  const all = tierStats(files).bytes;
-  const live = tierStats(files.filter(({ tier }) => tier !== 'history')).bytes;
-  return {
-    write: committed === 0 ? undefined : put / committed,
-    space: live === 0 ? undefined : all / live,
-    read: places.reduce((most, one) => Math.max(most, one.delta.runs + one.current.runs), 0),
-  };
-}
-
-function tierStats(files: readonly FileEntry[]): TierStats {
-  const whole = new Map(files.map((file) => [file.id, file]));
-  let bytes = 0;
-  let rows = 0;
-  for (const file of whole.values()) {
-    bytes += file.bytes;
-    rows += file.rows;
+function* pendingIn(shards: readonly ShardState[]): Steps<Debt> {
+  const unmerged = new Tally();
+  let [runs, contentBytes] = [0, 0];
+  for (const { delta } of shards.flatMap(({ files }) => [...files.values()])) {
+    const debt = debtOf(delta);
+    runs += debt.runs;
+    contentBytes += debt.contentBytes;
+    unmerged.add(delta.filter(({ level }) => level === 0));
+    yield;
   }
-  return { runs: new Set(files.map((file) => file.run)).size, files: whole.size, bytes, rows };
+  return { runs, bytes: unmerged.sums.bytes, contentBytes };
+}
+
+/** Adds up files; each counts once, however many parts of it there are. */
+class Tally {
+  readonly sums = { files: 0, bytes: 0, rows: 0 };
+  readonly #ids = new Set<string>();
+
+  add(files: readonly FileEntry[]): this {
+    const { sums } = this;
+    for (const { id, bytes, rows } of files) {
+      if (this.#ids.add(id).size === sums.files) continue;
+      sums.files += 1;
+      sums.bytes += bytes;
+      sums.rows += rows;
+    }
+    return this;
+  }
 }

@@ -1,10 +1,12 @@
 /** What a store says of itself. */
+import { allSteps, systemClock } from '@clortho/base';
 import type { ShardState } from '@clortho/manifest';
 import { describe, expect, it } from 'vitest';
 import type { Family } from '../src/catalog/family.ts';
 import { type OpenOptions, open } from '../src/index.ts';
 import { treeStats } from '../src/stats.ts';
 import { newBackends } from './support/backends.ts';
+import { countTurns } from './support/turns.ts';
 
 const options: OpenOptions = {
   time: 'external',
@@ -55,7 +57,22 @@ describe('stats()', () => {
     const state = { head: { shard: 0, horizons: {} }, files: new Map() } as unknown as ShardState;
     const view = { map: { splits: [], shards: [0] }, shards: [state] };
     const families = Array.from({ length: 200_000 }, () => family);
-    expect(treeStats(view, families, [], { put: 0, committed: 0 }).amplification.read).toBe(0);
+    expect(allSteps(treeStats(view, families, [], { put: 0, committed: 0 })).amplification.read).toBe(0);
+  });
+
+  it('let the event loop turn where they take long, and are of the moment of the call', async () => {
+    let looks = 0;
+    const clock = { ...systemClock, monotonic: () => looks++ };
+    await using store = await open('memory:', { ...options, shards: 98, refreshMs: 1e9, clock });
+    const keys = Array.from({ length: 256 }, (_, byte) => Uint8Array.of(byte));
+    const puts = keys.map((key) => ({ type: 'put', key, value: 'v' }) as const);
+    await store.write(puts, { timestamp: 1 });
+    const counter = countTurns();
+    const stats = store.stats().finally(() => counter.stop());
+    await store.put(Uint8Array.of(255), 'later', { timestamp: 2 });
+    const { totals, latencies } = await stats;
+    expect(counter.turns).toBeGreaterThan(20);
+    expect([totals.delta.rows, latencies.commit.count]).toEqual([256, 1]);
   });
 
   it('count what was written since the handle was opened, not before', async () => {

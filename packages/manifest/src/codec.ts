@@ -17,7 +17,7 @@ import {
 } from '@clortho/base';
 import type { Edit } from './edit.ts';
 import { FieldReader } from './fields.ts';
-import type { FileEntry, FileReference, Tier } from './file-entry.ts';
+import { type FileEntry, type FileReference, TIERS } from './file-entry.ts';
 import type { Head, HeadState } from './head.ts';
 import { decodeRecord, encodeBody, encodeListRecord, encodeRecord, type RecordKind } from './record.ts';
 import type { Segment, SegmentReference } from './segment.ts';
@@ -32,7 +32,6 @@ export const SEGMENT_RECORD: RecordKind = {
   name: 'checkpoint segment',
 };
 
-const TIERS: readonly Tier[] = ['delta', 'current', 'history'];
 const STATES: readonly HeadState[] = ['open', 'sealed'];
 /** Of a file without content. */
 const FILE_FIELDS = 17;

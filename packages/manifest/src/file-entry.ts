@@ -12,6 +12,9 @@ import { copyBytes, prefixSuccessor } from '@clortho/base';
 /** Where a file stands in a family's tree. */
 export type Tier = 'delta' | 'current' | 'history';
 
+/** All tiers, in the order in which rows go through them. */
+export const TIERS: readonly Tier[] = ['delta', 'current', 'history'];
+
 /** A file of a shard, by id; the object is `sst/<id>.sst`, unless it has {@link FileEntry.content}. */
 export interface FileEntry {
   readonly id: string;

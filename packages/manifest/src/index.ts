@@ -20,6 +20,7 @@ export {
   objectKey,
   STATISTIC_BYTES_MAX,
   shortenUpper,
+  TIERS,
   type Tier,
   upperBound,
 } from './file-entry.ts';

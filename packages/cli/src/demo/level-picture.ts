@@ -1,5 +1,6 @@
 /** The tree of the store on one screen: files and bytes per family and tier, with bars. */
 import type { StoreStats } from '@clortho/engine';
+import { TIERS } from '@clortho/manifest';
 import { bar } from '../output/chart.ts';
 import { formatBytes, formatCount } from '../output/format.ts';
 
@@ -15,7 +16,6 @@ export interface TierPicture {
 /** All tiers that have files. */
 export type LevelPicture = readonly TierPicture[];
 
-const TIERS = ['delta', 'current', 'history'] as const;
 const BAR_CHARACTERS = 40;
 
 /** Returns the picture of a store. */

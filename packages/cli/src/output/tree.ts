@@ -1,10 +1,9 @@
 /** The tree of a store as tables: what lies where. */
 import type { ShardStats, TierStats } from '@clortho/engine';
+import { TIERS } from '@clortho/manifest';
 import { formatBytes, formatCount, formatMoment } from './format.ts';
 import { type Column, renderTable } from './table.ts';
 import type { Terminal } from './terminal.ts';
-
-const TIERS = ['delta', 'current', 'history'] as const;
 
 const COLUMNS: readonly Column[] = [
   { title: 'shard', align: 'right' },

@@ -11,12 +11,13 @@
  *     pages      [listed  listed     ·  ]
  *                                [listed  listed  listed]
  */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, keyInterval, keySuccessor } from '@clortho/base';
 import { historyOf, historyWithNewest, VersionGroup, type VersionRules } from '@clortho/compaction';
 import { type FamilyFiles, type FileEntry, horizonOf, type ShardState } from '@clortho/manifest';
 import { BLOCKED, MERGE, NEVER, ROW, type Step, type Turn } from '@clortho/sst';
 import type { HistoryEntry, OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
+import { currentWithin } from './fences.ts';
 import { holdsKey } from './file-bounds.ts';
 import { KeyVersions } from './key-versions.ts';
 import type { LookupTarget } from './lookup.ts';
@@ -99,7 +100,8 @@ function filesWith(
   key: Uint8Array,
   span: HistorySpan,
 ): FileEntry[] {
-  return [...delta, ...current, ...history].filter(
+  const near = currentWithin(current, keyInterval(key, keySuccessor(key)));
+  return [...delta, ...near, ...history].filter(
     (file) =>
       file.rows > 0 &&
       file.minTimestamp < span.to &&

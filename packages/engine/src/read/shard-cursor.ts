@@ -8,7 +8,7 @@
  * Invariants:
  * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to.
  * - Blocks that are later than that time, or have expired or ended by then, are not decoded, and fetched only between others that are needed.
- * - A scan of the newest state without a predicate does not go through the files of Current, unless some have expired: most short ones have a limit and no end.
+ * - A scan without a predicate does not go through the files of Current, unless some have expired or are later than its time: most short ones have a limit and no end.
  * - Nothing is loaded here: a file that is not open is opened by the first load of its cursor, at the same time as the others'.
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
  *   however far the scan got. Files behind the end of a scan that was left are neither.
@@ -40,8 +40,13 @@ const NEAR_LIMITS = 16;
 const NO_FILES: readonly FileEntry[] = [];
 const NO_INPUTS: (SstCursor | LevelCursor)[] = [];
 
-/** Of each tier, the newest timestamp of its oldest file. */
-const oldestFiles = new WeakMap<readonly FileEntry[], number>();
+/** Of a tier: the newest timestamp of its oldest file, and the oldest of its newest. */
+interface TierTimes {
+  readonly firstEnd: number;
+  readonly lastBeginning: number;
+}
+
+const tierTimes = new WeakMap<readonly FileEntry[], TierTimes>();
 
 /** What to scan of a shard. Not a literal, for it lasts as long as the scan. */
 export class ShardRange implements FileCursors {
@@ -154,7 +159,7 @@ export class ShardCursor {
     const above = Math.max(floor, expiredFloor(family, time));
     let delta = wantedOf(files.delta, interval, time, above);
     let current = currentWithin(files.current, interval);
-    if (!time.latest || hasFileUpTo(files.current, above)) current = wantedOf(current, interval, time, above);
+    if (hasNeedlessFile(files.current, time, above)) current = wantedOf(current, interval, time, above);
     let history = time.latest ? NO_FILES : wantedOf(files.history, interval, time, above);
     if (pruning !== undefined) {
       const isRead = (file: FileEntry): boolean => {
@@ -273,15 +278,18 @@ function deletedBy(delta: readonly FileEntry[]): number {
   return rows;
 }
 
-/** Tells whether a tier has a file with nothing above a floor. Looks at them once: `tier` must not change. */
-function hasFileUpTo(tier: readonly FileEntry[], floor: number): boolean {
-  if (floor === NO_FLOOR) return false;
-  let oldest = oldestFiles.get(tier);
-  if (oldest === undefined) {
-    oldest = tier.reduce((least, { maxTimestamp }) => Math.min(least, maxTimestamp), NEVER);
-    oldestFiles.set(tier, oldest);
+/** Tells whether a tier has a file with nothing that is above a floor, and there at a time. Looks at them once: `tier` must not change. */
+function hasNeedlessFile(tier: readonly FileEntry[], { latest, asOf }: ReadTime, floor: number): boolean {
+  if (latest && floor === NO_FLOOR) return false;
+  let times = tierTimes.get(tier);
+  if (times === undefined) {
+    times = {
+      firstEnd: tier.reduce((least, { maxTimestamp }) => Math.min(least, maxTimestamp), NEVER),
+      lastBeginning: tier.reduce((most, { minTimestamp }) => Math.max(most, minTimestamp), 0),
+    };
+    tierTimes.set(tier, times);
   }
-  return oldest <= floor;
+  return times.firstEnd <= floor || (!latest && (times.lastBeginning > asOf || floor >= asOf));
 }
 
 function isWanted(file: FileEntry, interval: KeyInterval, time: ReadTime): boolean {

@@ -1,5 +1,5 @@
 /** Lets go of cached files that a newer view does not list any more. */
-import { allFiles, type FamilyFiles, type FileEntry, NO_FILES } from '@clortho/manifest';
+import { allFiles, type FamilyFiles, type FileEntry, NO_FILES, TIERS } from '@clortho/manifest';
 import { type StoreView, stateOfShard } from './store-view.ts';
 import type { Tables } from './tables.ts';
 
@@ -77,5 +77,3 @@ function isPrepended(before: FamilyFiles, after: FamilyFiles): boolean {
   const added = after.delta.length - before.delta.length;
   return added >= 0 && before.delta.every((file, index) => after.delta[added + index] === file);
 }
-
-const TIERS = ['delta', 'current', 'history'] as const;

@@ -294,10 +294,9 @@ async function readMap(
 
 /** A shard that is not in the map has been split: what it had at its end is in the shards of the map. */
 function contains(view: StoreView, token: CommitToken): boolean {
-  const highest = Math.max(...view.map.shards);
   return Object.entries(token).every(([key, version]) => {
     const shard = Number(key);
     const state = stateOfShard(view, shard);
-    return state === undefined ? shard < highest : state.head.version >= version;
+    return state === undefined ? shard < Math.max(...view.map.shards) : state.head.version >= version;
   });
 }

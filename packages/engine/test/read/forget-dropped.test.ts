@@ -1,12 +1,10 @@
 /** Which files are forgotten when a view is replaced. */
-import type { FamilyFiles, FileEntry, ShardState } from '@clortho/manifest';
+import { type FamilyFiles, type FileEntry, type ShardState, TIERS } from '@clortho/manifest';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forgetDropped } from '../../src/view/forget-dropped.ts';
 import type { StoreView } from '../../src/view/store-view.ts';
 import type { Tables } from '../../src/view/tables.ts';
-
-const TIERS = ['delta', 'current', 'history'] as const;
 
 function tierOf(family: number, numbers: readonly number[]): FileEntry[] {
   return numbers.map((number) => ({ id: `${family}/${number}`, family }) as FileEntry);
