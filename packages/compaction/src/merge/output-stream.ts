@@ -183,7 +183,8 @@ export class OutputStream implements CurrentSink {
     const left = this.#identity.expectedBytes - this.#finishedBytes;
     if (left <= 0) return 0;
     const bytes = Math.min(left, this.#settings.targetFileBytes);
-    return Math.ceil(bytes * (1 + EXPECTED_SLACK) + Math.min(bytes / 2, EXPECTED_SLACK_BYTES));
+    // A small file fills less than half of that, and so is copied out: whoever keeps it keeps no more.
+    return Math.ceil(bytes * (1 + EXPECTED_SLACK)) + Math.min(2 * bytes, EXPECTED_SLACK_BYTES);
   }
 
   /** Counts what was appended, and looks now and then whether the file is full. */

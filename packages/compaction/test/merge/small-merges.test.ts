@@ -1,5 +1,5 @@
 /** A commit to many shards is followed by as many merges of a few rows, side by side: none may take what a large one does. */
-import { encodeUtf8 } from '@clortho/base';
+import { encodeUtf8, seededRandom } from '@clortho/base';
 import { PUT, SparePieces } from '@clortho/sst';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { executeMerge, type MergeJob, type MergeResult, manualStrategy } from '../../src/index.ts';
@@ -7,11 +7,13 @@ import { FileStore } from '../file-store.ts';
 
 function smallMerge(): { readonly store: FileStore; readonly job: MergeJob } {
   const store = new FileStore();
+  const random = seededRandom(1);
+  const noise = (): Uint8Array => Uint8Array.from({ length: 50 }, () => random.uint32());
   for (let timestamp = 1; timestamp <= 6; timestamp += 1) {
     const keys = Array.from({ length: 100 }, (_, index) => encodeUtf8(`${1000 + index}-${timestamp}`));
     store.commit(
       timestamp,
-      keys.map((key) => ({ key, timestamp, kind: PUT, value: key })),
+      keys.map((key) => ({ key, timestamp, kind: PUT, value: noise() })),
     );
   }
   const plan = manualStrategy()({ files: store.files, horizon: 6, pins: [], upper: 6 });
@@ -54,5 +56,15 @@ test('the memory that is set aside for an output is in proportion to the inputs'
   await executeMerge(job, store.io, { spare });
   const inputBytes = store.files.reduce((sum, { bytes }) => sum + bytes, 0);
   expect(asked).toHaveBeenCalledOnce();
-  expect(asked.mock.calls[0]?.[0]).toBeLessThan(2 * inputBytes);
+  expect(asked.mock.calls[0]?.[0]).toBeLessThan(4 * inputBytes);
+});
+
+test('an output comes in memory of its own size, for it may be kept', async () => {
+  const { store, job } = smallMerge();
+  const chunks: Uint8Array[] = [];
+  await executeMerge(job, {
+    open: store.io.open,
+    emit: async (output) => void chunks.push(...output.chunks),
+  });
+  expect(chunks.map(({ buffer, length }) => buffer.byteLength - length)).toEqual([0]);
 });

@@ -9,7 +9,7 @@ const INDEXED_FILES_MIN = 64;
 /** The ids of larger tiers, which outlast many merges elsewhere. */
 const idsOfTiers = new WeakMap<readonly FileEntry[], ReadonlySet<string>>();
 
-/** Forgets the files that are in `before` and neither in `after` nor in `others`. It does not take longer for the files of tiers that did not change. */
+/** Forgets the files that are in `before` and neither in `after` nor in `others`. Large tiers that did not change are seldom gone through. */
 export function forgetDropped(
   tables: Tables,
   before: StoreView,
