@@ -254,7 +254,12 @@ describe('a large commit', () => {
       const { store } = pair;
       const values = async () => [...new Set((await store.getMany(keys)).map(text))];
       await values();
-      isHalfTold = async () => (await store.stats()).rowCache.inserted > 1.5 * keys.length;
+      isHalfTold = async () => {
+        stepMs = 0; // Or `stats()` would sleep, too.
+        const { rowCache } = await store.stats();
+        stepMs = 5;
+        return rowCache.inserted > 1.5 * keys.length;
+      };
       stepMs = 5;
       const writing = store.write(putsOf(keys, 'new'), { timestamp: 2 });
       await gate.reached;
