@@ -104,6 +104,43 @@ describe('RowCache', () => {
     },
   );
 
+  it('tells keys of one hash apart, also where one begins with the other', () => {
+    const cache = new RowCache({ bytesMax: 20_000 });
+    const [first, ...others] = ['key-1', 'key-2', 'key', 'key-10'].map(encodeUtf8) as [
+      Uint8Array,
+      ...Uint8Array[],
+    ];
+    const putOf = (key: Uint8Array): void => cache.put(1, key, 7, 7, 1, 2, 0, key, 0, key.length);
+    const found = (key: Uint8Array): Uint8Array | undefined =>
+      cache.find(1, key, 7, 7) ? cache.bytes.slice(cache.valueStart, cache.valueEnd) : undefined;
+    putOf(first);
+    expect(others.map(found)).toEqual([undefined, undefined, undefined]);
+    for (const key of others) putOf(key);
+    expect(cache.remove(1, first, 7, 7)).toBe(true);
+    expect([first, ...others].map(found)).toEqual([undefined, ...others]);
+  });
+
+  it('tells a row that is not there from an empty one, whichever takes the place of the other', () => {
+    const cache = new RowCache({ bytesMax: 20_000 });
+    for (const length of [-1, 0, -1]) {
+      cache.put(1, keyOf(1), 7, 7, 1, 2, 0, new Uint8Array(0), 0, length);
+      expect(cache.find(1, keyOf(1), 7, 7)).toBe(true);
+      expect(cache.valueEnd - cache.valueStart).toBe(length);
+    }
+  });
+
+  it('extends no row once another was put or removed, for it may have moved', () => {
+    const cache = new RowCache({ bytesMax: 20_000 });
+    const known = { since: 1, until: 2, mark: 3, value: valueOf(8, 1) };
+    put(cache, 1, keyOf(1), known);
+    for (const change of [() => put(cache, 1, keyOf(2), known), () => cache.remove(1, keyOf(3), 7, 7)]) {
+      find(cache, 1, keyOf(1));
+      change();
+      cache.extend(9);
+      expect(find(cache, 1, keyOf(1))).toEqual(known);
+    }
+  });
+
   it('holds about as many rows as fit, and those that are asked for stay', () => {
     const cache = new RowCache({ bytesMax: 100_000 });
     const value = valueOf(100, 1);

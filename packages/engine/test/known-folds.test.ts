@@ -92,6 +92,30 @@ describe('a key with many operands', () => {
     await close();
   });
 
+  it('lends its fold to no other key of the same commits', async () => {
+    const { writer, close } = await handles();
+    const operations = ['j', 'k'].map((key) => ({ type: 'merge', key, value: key }) as const);
+    for (let timestamp = 1; timestamp <= 10; timestamp += 1) await writer.write(operations, { timestamp });
+    await writer.get('j');
+    await writer.write(operations, { timestamp: 11 });
+    await writer.get('j');
+    expect(text(await writer.get('k'))).toBe('k'.repeat(11));
+    await close();
+  });
+
+  it('is folded as a whole by a scan where its lookup would have to wait half way', async () => {
+    const { writer, close } = await handles({}, { tableBytes: 1e6 });
+    for (let timestamp = 1; timestamp <= 60; timestamp += 1) {
+      // This one file is too large to stay open.
+      const keys = ['k', ...Array.from({ length: timestamp === 50 ? 10_000 : 0 }, (_, row) => `l${row}`)];
+      const operandOf = (key: string) => ({ type: 'merge', key, value: 'x'.repeat(64) }) as const;
+      await writer.write(keys.map(operandOf), { timestamp });
+      if (timestamp === 40) await writer.get('k');
+    }
+    expect(await rowsOf(writer.scan({ lt: 'l' }))).toEqual([`k=${'x'.repeat(60 * 64)}`]);
+    await close();
+  });
+
   it('is not remembered by a scan that has skipped what it rests on', async () => {
     const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
     const { writer, close } = await handles({ statistics });

@@ -213,6 +213,19 @@ describe('what is known of rows', () => {
     await store.close();
   });
 
+  it('is what a put and the operands behind it in one batch come to', async () => {
+    await using store = await open('memory:', { ...quiet, families: { default: { merge: 'append' } } });
+    await store.put('k', 'old', { timestamp: 1 });
+    await store.get('k');
+    const operations = [
+      { type: 'put', key: 'k', value: 'a' },
+      { type: 'merge', key: 'k', value: 'b' },
+      { type: 'merge', key: 'k', value: 'c' },
+    ] as const;
+    await store.write(operations, { timestamp: 2 });
+    expect(await hitsWhile(store, async () => expect(text(await store.get('k'))).toBe('abc'))).toBe(1);
+  });
+
   it('is also that there is none, until it is written, here or by others', async () => {
     const backends = newBackends();
     const store = await open('memory:', { ...quiet, ...backends });

@@ -207,6 +207,25 @@ it('does not let a version reappear whose successor ends the block before', asyn
   }
 });
 
+it('lets no version reappear, whichever blocks above it are skipped', async () => {
+  const keys = Array.from({ length: 6 }, (_, row) => keyOf(row));
+  for (let skipped = 0; skipped < 2 ** keys.length; skipped += 1) {
+    // A block for each row.
+    await using store = await open('memory:', { ...common, tuning: { threads: 0, blockBytes: 64 } });
+    for (const timestamp of [1, 2]) {
+      const valueOf = (row: number): string => (timestamp === 2 && (skipped >> row) & 1 ? 'n' : 'y');
+      await store.write(
+        keys.map((key, row) => ({ type: 'put', key, value: valueOf(row).repeat(100) })),
+        { timestamp },
+      );
+    }
+    for (const reverse of [false, true]) {
+      const expected = await linesOf(store.scan({ reverse }), prune.where);
+      expect(await linesOf(store.scan({ prune, reverse }))).toEqual(expected);
+    }
+  }
+});
+
 /** Rows in a row that one commit changes alike. */
 const stretch = fc.record({
   from: fc.nat(120),

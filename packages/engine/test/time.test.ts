@@ -211,6 +211,23 @@ describe('external time', () => {
     await Promise.all([left.close(), right.close()]);
   });
 
+  it("scans as of another handle's commit, and reads many keys, without being told to refresh", async () => {
+    const options = { ...newBackends(), refreshMs: 3_600_000 };
+    await using writer = await externalStore(options);
+    await using reader = await externalStore(options);
+    await writer.put('k', 'first', { timestamp: 10 });
+    expect(await rowsOf(reader.scan({ asOf: 10 }))).toEqual(['k=first']);
+    await writer.put('k', 'second', { timestamp: 20 });
+    expect((await reader.getMany(['k'], { asOf: 20 })).map(text)).toEqual(['second']);
+  });
+
+  it('may be counted in milliseconds', async () => {
+    await using store = await externalStore();
+    await store.put('k', 'first', { timestamp: START_MS });
+    await store.put('k', 'second', { timestamp: START_MS + 1 });
+    expect(text(await store.get('k', { asOf: START_MS }))).toBe('first');
+  });
+
   it('takes the lowest and the highest timestamps', async () => {
     const store = await externalStore();
     await store.put('k', 'first', { timestamp: 1 });

@@ -102,10 +102,22 @@ describe('a range that was read', () => {
     expect((await store.stats()).objects.bytesGot - bytesBefore).toBeLessThan((ROWS * 100) / 3);
   });
 
+  it('does not stand after a commit into it, in a shard that was split off meanwhile', async () => {
+    const { store, other } = await newScene();
+    const work = async (tx: Transaction): Promise<void> => {
+      await rowsOf(tx.scan({ family, prefix: 'row/' }));
+      await other.splitShard(0, keyOf(ROWS / 2));
+      await other.put(keyOf(ROWS), 'v', { family });
+      tx.put('k', 'v');
+    };
+    expect(await codeOf(() => store.transact(work, { attempts: 1 }))).toBe('CLORTHO_CONFLICT');
+  });
+
   it.each([
-    ['one of its rows expires', 0, 1000, [2, 1]],
-    ['the clock is set back to where another row lived', 1000, -900, [1, 2]],
-  ])('does not stand once %s', async (_, beforeMs, meanwhileMs, counts) => {
+    ['its last row expires', 0, 1000, [2, 1], false],
+    ['its first row expires', 0, 1000, [2, 1], true],
+    ['the clock is set back to where another row lived', 1000, -900, [1, 2], false],
+  ])('does not stand once %s', async (_, beforeMs, meanwhileMs, counts, reverse) => {
     const clock = virtualClock();
     const store = await opened({ clock, families: { [family]: { ttlMs: 1500 } } });
     await store.put('b', 'v', { family });
@@ -114,7 +126,8 @@ describe('a range that was read', () => {
     clock.shiftNow(beforeMs * 1000);
     const seen: number[] = [];
     const transacting = store.transact(async (tx) => {
-      if (seen.push((await rowsOf(tx.scan({ family }))).length) === 1) clock.shiftNow(meanwhileMs * 1000);
+      if (seen.push((await rowsOf(tx.scan({ family, reverse }))).length) === 1)
+        clock.shiftNow(meanwhileMs * 1000);
       tx.put('k', 'v');
     });
     await clock.advanceUntil(transacting, 100);

@@ -357,24 +357,27 @@ describe('a history that has handed out its first version', () => {
     return scene;
   }
 
-  it('goes on below its last one after a block came damaged', async () => {
-    const { clock, backends, writer } = await newVersions();
-    let isDamaging = false;
-    const get: Backends['objects']['get'] = async (key, range) => {
-      const bytes = await backends.objects.get(key, range);
-      if (!isDamaging) return bytes;
-      isDamaging = false;
-      return bytes.map((byte) => byte ^ 1);
-    };
-    const objects = { ...hookedObjects(backends.objects, () => undefined), get };
-    const reader = await open('memory:', { ...options, ...backends, objects, clock });
-    const history = reader.history('k');
-    await history.next();
-    isDamaging = true;
-    expect(await numbersOf(history)).toEqual([10, 9, 8, 7, 6, 5, 4, 3, 2, 1, 0]);
-    expect(isDamaging).toBe(false);
-    await Promise.all([writer.close(), reader.close()]);
-  });
+  it.each([{}, { to: 2 * EPOCH_MICROS }])(
+    'goes on below its last one after a block came damaged: %o',
+    async (span) => {
+      const { clock, backends, writer } = await newVersions();
+      let isDamaging = false;
+      const get: Backends['objects']['get'] = async (key, range) => {
+        const bytes = await backends.objects.get(key, range);
+        if (!isDamaging) return bytes;
+        isDamaging = false;
+        return bytes.map((byte) => byte ^ 1);
+      };
+      const objects = { ...hookedObjects(backends.objects, () => undefined), get };
+      const reader = await open('memory:', { ...options, ...backends, objects, clock });
+      const history = reader.history('k', span);
+      await history.next();
+      isDamaging = true;
+      expect(await numbersOf(history)).toEqual([10, 9, 8, 7, 6, 5, 4, 3, 2, 1, 0]);
+      expect(isDamaging).toBe(false);
+      await Promise.all([writer.close(), reader.close()]);
+    },
+  );
 
   it.each([{}, { from: 0 }])(
     'fails rather than end early where the horizon has passed it: %o',

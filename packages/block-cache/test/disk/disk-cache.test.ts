@@ -40,6 +40,17 @@ describe('ranges', () => {
     }
   });
 
+  it('are fetched 8 MiB at a time', async () => {
+    const { cache } = await opened(16);
+    const large = objectOf('large', 2 ** 23 + 1);
+    const { fetch, asked } = fetchOf(large);
+    expectBytes(await cache.read(large, 0, large.bytes, fetch), bytesOf(large, 0, large.bytes));
+    expect(asked).toEqual([
+      [0, 2 ** 23],
+      [2 ** 23, 1],
+    ]);
+  });
+
   it('belong to the caller, also while they wait for the disk as what a fetch returned', async () => {
     const { cache } = await opened(16);
     const fetch = async (offset: number, length: number) => Buffer.from(bytesOf(object, offset, length));
@@ -289,6 +300,7 @@ describe('warming', () => {
     expect(await cache.missing(object, { offset: 10, length: object.bytes - 20 })).toBe(
       object.bytes - PAGE - 10,
     );
+    expect(await cache.missing(object, { offset: PAGE + 10, length: 20 })).toBe(20);
     expect(await cache.warm(object, fetch)).toBe(object.bytes - PAGE);
     expect(await cache.missing(object)).toBe(0);
     expect(asked).toEqual([[PAGE, 4 * PAGE + 1000]]);

@@ -140,14 +140,15 @@ describe('on a real file system', () => {
     const directory = await mkdtemp(join(tmpdir(), 'clortho-disk-cache-'));
     await writeFile(join(directory, 'pages.clortho-cache'), 'not a cache');
     await writeFile(join(directory, 'pages.clortho-cache.0123.new'), 'of a process that died');
-    await writeFile(join(directory, 'notes.txt'), 'mine');
+    const others = ['notes.new', 'notes.txt', 'pages.clortho-cache.copy'];
+    for (const name of others) await writeFile(join(directory, name), 'mine');
     const events: DiskCacheEvent[] = [];
     const options = { directory, bytesMax: budgetOf(16), pageBytes: PAGE };
     await using cache = await openDiskCache({ ...options, onEvent: (event) => events.push(event) });
     await cache.put(object, 0, all);
     expectBytes(await cache.get(object, 10, 100), bytesOf(object, 10, 100));
     expect(events).toEqual([{ kind: 'set-aside' }]);
-    expect((await readdir(directory)).sort()).toEqual(['notes.txt', 'pages.clortho-cache']);
+    expect((await readdir(directory)).sort()).toEqual([...others, 'pages.clortho-cache'].sort());
     expect((await stat(join(directory, 'pages.clortho-cache'))).size).toBeLessThanOrEqual(options.bytesMax);
     await rm(directory, { recursive: true });
   });

@@ -50,68 +50,76 @@ const fileArbitrary: fc.Arbitrary<ClippedFile> = fc
     return { numbers: numbers.sort((left, right) => left - right), pieces };
   });
 
-it('every row is found once, in order, the newest of its key, both ways', () => {
-  fc.assert(
-    fc.property(fc.array(fileArbitrary, { minLength: 1, maxLength: 5 }), fc.boolean(), (files, reverse) => {
-      const ssts = new Map<string, Sst>();
-      const newest = new Map<number, number>();
-      const cache = newCache();
-      const entries = files.flatMap(({ numbers, pieces }, index) => {
-        const timestamp = index + 1;
-        const rows = numbers.map(
-          (number): Row => ({
-            key: keyOf(number),
-            timestamp,
-            kind: PUT,
-            value: Uint8Array.of(timestamp),
-          }),
+/** It skips nothing, but gives cursors the bounds of the scan beside those of their pieces. */
+const prune = { mayMatch: () => true, where: () => true };
+
+it.each([{}, { prune }])(
+  'every row is found once, in order, the newest of its key, both ways: %o',
+  (options) => {
+    fc.assert(
+      fc.property(fc.array(fileArbitrary, { minLength: 1, maxLength: 5 }), fc.boolean(), (files, reverse) => {
+        const ssts = new Map<string, Sst>();
+        const newest = new Map<number, number>();
+        const cache = newCache();
+        const entries = files.flatMap(({ numbers, pieces }, index) => {
+          const timestamp = index + 1;
+          const rows = numbers.map(
+            (number): Row => ({
+              key: keyOf(number),
+              timestamp,
+              kind: PUT,
+              value: Uint8Array.of(timestamp),
+            }),
+          );
+          const { bytes, summary } = encodeSst(rows);
+          const id = `file${index}`;
+          // With a source, blocks come from the cache.
+          ssts.set(id, Sst.openBytes(bytes, { cache: { cache, file: index } }));
+          for (const number of numbers)
+            if (pieces.some(({ from, to }) => number >= from && number < to)) newest.set(number, timestamp);
+          return pieces.map(
+            ({ from, to }): FileEntry => ({
+              ...summary,
+              id,
+              family: 0,
+              tier: 'delta',
+              level: 0,
+              run: timestamp,
+              lower: keyOf(from),
+              upper: keyOf(to),
+              minTimestamp: timestamp,
+              maxTimestamp: timestamp,
+              minEndTimestamp: NEVER,
+              maxEndTimestamp: NEVER,
+              uniform: false,
+              statistics: {},
+            }),
+          );
+        });
+        const delta = entries.sort((left, right) => right.run - left.run);
+        const target = {
+          tables: { get: ({ id }: FileEntry) => ssts.get(id) },
+          family: { record: { ttlMs: 0 }, rulesWith: () => ({}), collectors: [] },
+          files: { delta, current: [], history: [] },
+          time: { asOf: 100, expiryAt: 100, latest: true },
+        } as unknown as LookupTarget;
+        const report = { filesRead: 0, filesSkipped: 0, blocksRead: 0, blocksSkipped: 0 };
+        const interval = { start: new Uint8Array(0), end: 'prune' in options ? keyOf(KEYS) : undefined };
+        const range = new ShardRange(target, interval, { ...options, reverse }, 1000, report);
+        const scan = new ShardScan(range, new KnownGaps(0, 4096));
+        const gathered = { rows: new GatheredRows() };
+        while (scan.fill(gathered.rows, 1000, 1e9) === ROW);
+        const chunk = gathered.rows.length > 0 ? gathered.rows.takeChunk() : undefined;
+        const found = Array.from({ length: chunk?.length ?? 0 }, (_, row) => [
+          Buffer.from(chunk?.key(row) ?? []).toString(),
+          chunk?.timestamps[row],
+        ]);
+        const expected = [...newest].sort(([left], [right]) => (reverse ? right - left : left - right));
+        expect(found).toEqual(
+          expected.map(([number, time]) => [Buffer.from(keyOf(number)).toString(), time]),
         );
-        const { bytes, summary } = encodeSst(rows);
-        const id = `file${index}`;
-        // With a source, blocks come from the cache.
-        ssts.set(id, Sst.openBytes(bytes, { cache: { cache, file: index } }));
-        for (const number of numbers)
-          if (pieces.some(({ from, to }) => number >= from && number < to)) newest.set(number, timestamp);
-        return pieces.map(
-          ({ from, to }): FileEntry => ({
-            ...summary,
-            id,
-            family: 0,
-            tier: 'delta',
-            level: 0,
-            run: timestamp,
-            lower: keyOf(from),
-            upper: keyOf(to),
-            minTimestamp: timestamp,
-            maxTimestamp: timestamp,
-            minEndTimestamp: NEVER,
-            maxEndTimestamp: NEVER,
-            uniform: false,
-            statistics: {},
-          }),
-        );
-      });
-      const delta = entries.sort((left, right) => right.run - left.run);
-      const target = {
-        tables: { get: ({ id }: FileEntry) => ssts.get(id) },
-        family: { record: { ttlMs: 0 }, rulesWith: () => ({}), collectors: [] },
-        files: { delta, current: [], history: [] },
-        time: { asOf: 100, expiryAt: 100, latest: true },
-      } as unknown as LookupTarget;
-      const report = { filesRead: 0, filesSkipped: 0, blocksRead: 0, blocksSkipped: 0 };
-      const interval = { start: new Uint8Array(0), end: undefined };
-      const range = new ShardRange(target, interval, { reverse }, 1000, report);
-      const scan = new ShardScan(range, new KnownGaps(0, 4096));
-      const gathered = { rows: new GatheredRows() };
-      while (scan.fill(gathered.rows, 1000, 1e9) === ROW);
-      const chunk = gathered.rows.length > 0 ? gathered.rows.takeChunk() : undefined;
-      const found = Array.from({ length: chunk?.length ?? 0 }, (_, row) => [
-        Buffer.from(chunk?.key(row) ?? []).toString(),
-        chunk?.timestamps[row],
-      ]);
-      const expected = [...newest].sort(([left], [right]) => (reverse ? right - left : left - right));
-      expect(found).toEqual(expected.map(([number, time]) => [Buffer.from(keyOf(number)).toString(), time]));
-    }),
-    { numRuns: 2000 },
-  );
-});
+      }),
+      { numRuns: 2000 },
+    );
+  },
+);

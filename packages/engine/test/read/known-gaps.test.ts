@@ -44,6 +44,19 @@ it('those go first that were noted longest ago', () => {
   expect(kept).toEqual([0, 4, 6]);
 });
 
+it.each([
+  [{ retainMs: 1 }, false],
+  [{ retainBytes: 1 }, false],
+  [{ ttlMs: 1, merge: 'append' }, false],
+  [{ ttlMs: 1 }, true],
+  [{ merge: 'append' }, true],
+])('a family with %o has gaps: %s', (options, hasGaps) => {
+  const gaps = new KnownGaps(1e6, 0);
+  const family = { record: { ...familyOf(0).record, ...options } } as Family;
+  gaps.note(family, at(1), between(2, 4));
+  expect(gaps.find(family, at(1), keyOf(3)) !== undefined).toBe(hasGaps);
+});
+
 it('bounds are copies', () => {
   const gaps = new KnownGaps(1e6, 0);
   const interval = between(2, 4);

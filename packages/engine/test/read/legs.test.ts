@@ -1,5 +1,6 @@
 /** A scan in a known gap, of files as merges in parts leave them: one of Current is newer than the gap, and a run above it is not. */
 import { encodeUtf8, keyInterval } from '@clortho/base';
+import type { VersionRules } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import { DELETE, encodeSst, PUT, type RowKind, Sst } from '@clortho/sst';
 import { expect, it } from 'vitest';
@@ -28,11 +29,11 @@ function fileOf(tier: FileEntry['tier'], ...parts: [letters: string, RowKind, nu
 }
 
 /** Begins a scan as of 20, which knows that the keys from `a` to before `m` had no row at 9. */
-function scanOf(delta: FileEntry, current: FileEntry): ShardScan {
+function scanOf(delta: FileEntry, current: FileEntry, rules: VersionRules = {}): ShardScan {
   const record = { number: 0, ttlMs: 0, retainMs: 0, retainBytes: 0 };
   const target = {
     tables: { get: ({ id }: FileEntry) => ssts.get(id) },
-    family: { record, rulesWith: () => ({}) },
+    family: { record, rulesWith: () => rules },
     files: { delta: [delta], current: [current], history: [] },
     time: new ReadTime(20, 20, true),
   } as unknown as LookupTarget;
@@ -47,10 +48,14 @@ function lettersOf(scan: ShardScan, rowsMax: number, rows: GatheredRows): string
   return text(rows.takeChunk().keyBytes);
 }
 
-it('rows do not come back whose deletes are in a file that is left out', () => {
+it.each<[string, VersionRules]>([
+  ['no rule', {}],
+  ['a time to live', { ttlMicros: 100 }],
+])('rows do not come back whose deletes are in a file that is left out, under %s', (_, rules) => {
   const scan = scanOf(
     fileOf('delta', ['abcdfgh', DELETE, 8]),
     fileOf('current', ['abcdfgh', PUT, 3], ['exy', PUT, 10]),
+    rules,
   );
   expect(lettersOf(scan, 100, new GatheredRows())).toBe('exy');
 });
