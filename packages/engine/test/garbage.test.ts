@@ -351,6 +351,7 @@ describe('gc', () => {
     isStalling = true;
     const taking = reader.snapshot();
     await gate.reached;
+    await writer.compact(); // Nothing names the files that it is about to pin.
     const before = await objectKeys(backends.objects);
     for (let pass = 0; pass < 3; pass += 1) {
       await clock.advance(1000);
@@ -468,4 +469,35 @@ it('a collector that cannot read what a snapshot holds deletes nothing of it', a
   }
   expect(text(await snapshot.get('k'))).toBe('old');
   await withTime(clock, Promise.all([writer.close(), collector.close()]));
+});
+
+it.each([
+  ['a', 'shard/000000/head'],
+  ['z', 'shard/000001/head'],
+])('spares the upload of %s where a pass has raised the floor of the other shard only', async (key, head) => {
+  const clock = virtualClock();
+  const backends = newBackends();
+  const options = { ...quiet, ...backends, clock, shards: ['m'] };
+  const other = await open('memory:', options);
+  const gate = newGate();
+  const stalling = hookedRegisters(backends.registers, (call) => call === 'swap' && gate.wait());
+  const writer = await open('memory:', { ...options, registers: stalling });
+  // Whoever loses races for all heads goes on one by one.
+  const failing = hookedRegisters(backends.registers, async (call, keys, when) => {
+    if (call !== 'swap' || when !== 'before') return;
+    if (keys.length > 1) await other.put('other', '');
+    else if (keys[0] === head) throw new ClorthoError('CLORTHO_CLOSED', 'no connection');
+  });
+  const collector = await open('memory:', { ...options, registers: failing });
+  const writing = writer.put(key, 'v');
+  await gate.reached;
+  await clock.advance(1000);
+  await collector.gc();
+  await clock.advance(1000);
+  expect(await codeOf(() => withTime(clock, collector.gc()))).toBe('CLORTHO_CLOSED');
+  await other.gc();
+  gate.open();
+  await withTime(clock, writing);
+  expect(text(await other.get(key, { atLeast: 'latest' }))).toBe('v');
+  await Promise.all([other, writer, collector].map((store) => store.close()));
 });

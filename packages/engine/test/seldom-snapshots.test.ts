@@ -114,6 +114,29 @@ describe('a snapshot', () => {
     },
   );
 
+  it('that was ended while its process slept says so, and does not call the store corrupt', async () => {
+    const backends = newBackends();
+    const clock = virtualClock();
+    await using store = await open('memory:', { ...quiet, ...backends, clock });
+    await store.put('k', 'old');
+    await using sleeper = await open('memory:', { ...quiet, ...backends, clock: virtualClock() });
+    const lost = await sleeper.snapshot();
+    await store.put('k', 'new');
+    await store.compact();
+    for (let pass = 0; pass < 3; pass += 1) await clock.advance(LEASE_MS + 1).then(() => store.gc());
+    expect(await codeOf(() => lost.get('k'))).toBe('CLORTHO_CLOSED');
+  });
+
+  it('of another process is among the pins that are listed', async () => {
+    const backends = newBackends();
+    await using store = await open('memory:', { ...quiet, ...backends });
+    const observer = new HeldReader(backends.registers, systemClock);
+    const snapshot = await store.snapshot();
+    expect(await observer.list()).toHaveLength(1);
+    await snapshot.close();
+    expect(await observer.list()).toEqual([]);
+  });
+
   it('survives a renewal that is applied and not answered', async () => {
     const clock = virtualClock();
     const backends = newBackends();

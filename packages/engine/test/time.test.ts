@@ -30,6 +30,13 @@ describe('clock time', () => {
     await store.close();
   });
 
+  it('orders the commits of a handle also where they go to different shards', async () => {
+    await using store = await open('memory:', { ...quiet, clock: newClock(), shards: ['m'] });
+    const timestamps: number[] = [];
+    for (const key of ['a', 'z', 'a']) timestamps.push((await store.put(key, '')).timestamp);
+    expect(timestamps).toEqual([START, START + 1, START + 2]);
+  });
+
   it('refuses a named timestamp', async () => {
     const store = await open('memory:', { ...quiet, clock: newClock() });
     expect(await codeOf(() => store.put('k', 'v', { timestamp: START }))).toBe('CLORTHO_INVALID');

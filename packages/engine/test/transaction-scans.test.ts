@@ -1,7 +1,7 @@
 /** Scans of a transaction among its own writes: what they show, what they cost, and what they conflict with. */
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { open, type Store, type Transaction } from '../src/index.ts';
+import { open, type Store, type Transaction, UNCOMMITTED } from '../src/index.ts';
 import { RangeRead, ReadSet } from '../src/transaction/read-set.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 
@@ -22,6 +22,19 @@ async function pop(transaction: Transaction, reverse: boolean): Promise<string |
   }
   return undefined;
 }
+
+it('tell own rows by their timestamp, also one that takes the place of a stored row', async () => {
+  await using store = await storeOf([]);
+  await store.put('a', 'stored');
+  const { timestamp } = await store.put('c', 'stored');
+  const { value } = await store.transact(async (transaction) => {
+    for (const key of ['a', 'b']) transaction.put(key, 'own');
+    const timestamps: number[] = [];
+    for await (const row of transaction.scan()) timestamps.push(row.timestamp);
+    return timestamps;
+  });
+  expect(value).toEqual([UNCOMMITTED, UNCOMMITTED, timestamp]);
+});
 
 it.each([false, true])('fill their limit wherever rows were deleted here: reverse=%s', async (reverse) => {
   const numbers = Array.from({ length: 12 }, (_, number) => number);

@@ -1,9 +1,16 @@
 /** Truncating history: what stays exact, what throws, what is freed. */
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
-import { type OpenOptions, open, type Snapshot } from '../src/index.ts';
+import { type OpenOptions, open, type Snapshot, type Store } from '../src/index.ts';
 import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
-import { hookedRegisters, newBackends, objectKeys, type RegisterHook } from './support/backends.ts';
+import {
+  hookedObjects,
+  hookedRegisters,
+  newBackends,
+  newGate,
+  objectKeys,
+  type RegisterHook,
+} from './support/backends.ts';
 
 const external: OpenOptions = {
   time: 'external',
@@ -53,6 +60,7 @@ describe('truncateHistory', () => {
     }
     const before = (await store.stats()).totals.history;
     const reads = backends.objects.counters.gets;
+    const stored = await objectKeys(backends.objects);
     const freed = await store.truncateHistory(390_000);
     expect(backends.objects.counters.gets).toBe(reads);
     const after = (await store.stats()).totals.history;
@@ -61,6 +69,7 @@ describe('truncateHistory', () => {
     expect(freed.rowsDropped).toBe(before.rows - after.rows);
     expect(freed.filesDropped).toBeGreaterThan(2);
     expect(freed.objectsDeleted).toBe(freed.filesDropped);
+    expect(await objectKeys(backends.objects)).toHaveLength(stored.length - freed.objectsDeleted);
     expect(text(await store.get('k'))).toHaveLength(500);
     const again = await store.truncateHistory(390_000);
     expect(again).toMatchObject({ filesDropped: 0, bytesFreed: 0, objectsDeleted: 0 });
@@ -159,5 +168,51 @@ describe('truncateHistory', () => {
     expect((await store.stats()).totals.history.rows).toBe(1);
     expect(text(await snapshots[0]?.get('k'))).toBe('20');
     await Promise.all([store.close(), other.close()]);
+  });
+});
+
+describe('a file of History that truncation drops keeps its object', () => {
+  /** Returns a handle that lets the other one do something once it has read the pins, and before it drops anything. */
+  async function newScene(meanwhile: (other: Store) => Promise<unknown>) {
+    const backends = newBackends();
+    const pinning = newGate();
+    const objects = hookedObjects(
+      backends.objects,
+      (call, key) => call === 'put' && key.startsWith('pin/') && pinning.wait(),
+    );
+    const other = await open('memory:', { ...external, ...backends, objects });
+    const rows = ['a', 'z'].map((key) => ({ type: 'put', key, value: '' }) as const);
+    for (const timestamp of [10, 20]) await other.write(rows, { timestamp });
+    await other.compact();
+    await other.splitShard(0, 'm');
+    let lists = 0;
+    let interruption: Promise<unknown> | undefined;
+    const registers = hookedRegisters(backends.registers, (call, [key], when) => {
+      if (call === 'list' && key === 'pins/') lists += 1;
+      if (lists === 2 && call === 'swap' && when === 'before') interruption ??= meanwhile(other);
+      return interruption;
+    });
+    const store = await open('memory:', { ...external, ...backends, registers });
+    lists = 0;
+    return { store, pinning, [Symbol.asyncDispose]: () => store.close().then(() => other.close()) };
+  }
+
+  it('if a shard that was split meanwhile still has it', async () => {
+    await using scene = await newScene((other) => other.splitShard(2, 't'));
+    expect(await scene.store.truncateHistory(20)).toMatchObject({ filesDropped: 1, objectsDeleted: 0 });
+    expect((await scene.store.verify()).findings).toEqual([]);
+  });
+
+  it('if a snapshot that was begun meanwhile is about to pin it', async () => {
+    let taking: Promise<Snapshot> | undefined;
+    await using scene = await newScene((other): Promise<void> => {
+      taking = other.snapshot();
+      return scene.pinning.reached;
+    });
+    const freed = await scene.store.truncateHistory(20);
+    scene.pinning.open();
+    await taking;
+    expect(freed).toMatchObject({ filesDropped: 2, objectsDeleted: 0 });
+    expect((await scene.store.verify()).findings).toEqual([]);
   });
 });

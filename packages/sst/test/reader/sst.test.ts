@@ -418,13 +418,15 @@ describe('a cursor', () => {
       const range = statistics['first'] as { min: number; max: number };
       return range.min <= 1503 && range.max >= 1500;
     };
-    const cursor = sst.cursor({ mayMatch: wanted });
+    const skipped = new Set<number>();
+    const cursor = sst.cursor({ mayMatch: wanted, onSkip: (ordinal) => void skipped.add(ordinal) });
     const seen: number[] = [];
     for (let step = cursor.seekFirst(); step === ROW; step = cursor.next()) seen.push(cursor.timestamp);
     expect(seen).toEqual(expect.arrayContaining([1500, 1501, 1502, 1503]));
     expect(seen.length).toBeLessThan(100);
     expect(cursor.blocksRead + cursor.blocksSkipped).toBe(sst.summary.blocks);
     expect(cursor.blocksSkipped).toBeGreaterThan(sst.summary.blocks - 4);
+    expect(skipped.size).toBe(cursor.blocksSkipped);
     expect(cursor.seek(keyOf(0))).toBe(ROW);
     expect(cursor.timestamp).toBe(seen[0]);
     expect(cursor.seekBefore(keyOf(1999))).toBe(ROW);
