@@ -28,6 +28,8 @@ interface Part {
 const READ_AHEAD_BYTES_ALL = 12 * 1024 * 1024;
 const READ_AHEAD_BYTES_LEAST = 1024 * 1024;
 const READ_AHEAD_BYTES_MOST = 3 * 1024 * 1024;
+/** Of files that are opened for their range deletes before their rows are due, so much is read whole; of the others only the tails. */
+const EARLY_BYTES_MAX = 8 * 1024 * 1024;
 
 const EVERYTHING: KeyRange = { lower: EMPTY_BYTES, upper: undefined };
 
@@ -46,10 +48,13 @@ export async function openInputs(
   const disjoint = disjointChains(parts, ({ range }) => range);
   const readAheadBytes = given ?? readAheadOf(disjoint.length);
   const rangeDeletes: RangeDelete[] = [];
-  const inputOf = async ({ file, range }: Part): Promise<Input> => {
-    const open = (): Promise<OpenInput> => openFile(file, io, readAheadBytes, signal);
-    if (file.rangeDeletes === 0) return { range, open };
-    const { sst } = await open();
+  let earlyBytes = 0;
+  const inputOf = async ({ file, range }: Part, placeInChain: number): Promise<Input> => {
+    if (file.rangeDeletes === 0) return { range, open: () => openFile(file, io, readAheadBytes, signal) };
+    const isEarly = placeInChain > 0;
+    const wholeBytesMax = isEarly ? Math.min(readAheadBytes, EARLY_BYTES_MAX - earlyBytes) : readAheadBytes;
+    if (isEarly && file.bytes <= wholeBytesMax) earlyBytes += file.bytes;
+    const { sst } = await openFile(file, io, wholeBytesMax, signal);
     // One by one: there may be more than a call takes arguments.
     for (const one of clipRangeDeletes(sst.rangeDeletes, range)) rangeDeletes.push(one);
     return { range, open: () => Promise.resolve({ sst }) };
@@ -72,18 +77,18 @@ export function boundsWithin({ summary }: Sst, { lower, upper }: KeyRange): Part
   };
 }
 
-/** Opens an input; one that a single read brings whole is opened from memory. */
+/** Opens an input; one of at most `wholeBytesMax` is read whole, and opened from memory. */
 async function openFile(
   file: CompactionFile,
   io: MergeIo,
-  readAheadBytes: number,
+  wholeBytesMax: number,
   signal: AbortSignal | undefined,
 ): Promise<OpenInput> {
   const { id, bytes: size, tailBytes, run } = file;
   const source = io.open(file);
   // Every row is read, so the filter is of no use.
   const options = { timestamp: file.uniform ? run : undefined, name: id, ignoreFilter: true };
-  if (size > readAheadBytes) return { sst: await Sst.open(source, { ...options, size, tailBytes }, signal) };
+  if (size > wholeBytesMax) return { sst: await Sst.open(source, { ...options, size, tailBytes }, signal) };
   const whole = await source.read(0, size, signal);
   return { sst: Sst.openBytes(whole, options), close: () => source.done?.(whole) };
 }

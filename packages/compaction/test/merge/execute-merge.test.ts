@@ -1,9 +1,11 @@
+import { randomBytes } from 'node:crypto';
 import { compareBytes, concatBytes, decodeUtf8, encodeUtf8 } from '@clortho/base';
 import { type MinMax, NEVER, PUT, type RangeDelete, type Row, Sst } from '@clortho/sst';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   executeMerge,
+  type MergeIo,
   type MergeOutput,
   type MergePlan,
   type MergeProgress,
@@ -245,6 +247,35 @@ describe('executeMerge', () => {
     const plan: MergePlan = { ...planOf(store), output: 'delta', level: 1 };
     const { outputs } = await executeMerge({ plan, targetFileBytes: 2 ** 30 }, store.io);
     expect(outputs.map(({ file }) => file.rangeDeletes)).toEqual([280, 280, 280, 280, 80]);
+  });
+
+  it('does not hold the rows of files that it opens early for their range deletes', async () => {
+    const store = new FileStore();
+    const [files, fileBytes] = [100, 512 * 1024];
+    const value = new Uint8Array(randomBytes(fileBytes));
+    // Every commit replaces a part of the keys.
+    for (let timestamp = 1; timestamp <= files; timestamp += 1) {
+      const part = keyOf(timestamp);
+      const range = { start: encodeUtf8(`${part}/`), end: encodeUtf8(`${part}0`), timestamp };
+      store.commit(timestamp, [{ ...put(`${part}/a`, timestamp), value }], [range]);
+    }
+    let [read, written, most] = [0, 0, 0];
+    const io: MergeIo = {
+      open: ({ id }) => ({
+        read: (offset, length) => {
+          read += length;
+          most = Math.max(most, read - written);
+          return store.source(id).read(offset, length);
+        },
+      }),
+      emit: ({ file }) => {
+        written += file.bytes;
+        return Promise.resolve();
+      },
+    };
+    const { rowsWritten } = await executeMerge({ plan: planOf(store), targetFileBytes: fileBytes }, io);
+    expect(rowsWritten).toBe(files);
+    expect(most).toBeLessThan((files * fileBytes) / 4);
   });
 
   it('gives different salts to its outputs, the same ones every time', async () => {
