@@ -88,6 +88,32 @@ it('a store and its families are made as their options were at the call', async 
   await store.close();
 });
 
+it('a retention begins at the `Date` that it had at the call', async () => {
+  const store = await open('memory:', { ...quiet, time: 'external' });
+  const since = new Date(1);
+  const creating = store.createFamily('f', { retention: { since } });
+  since.setTime(9);
+  const family = await creating;
+  for (const timestamp of [5000, 20_000]) await family.put('k', `${timestamp}`, { timestamp });
+  await store.compact();
+  expect(text(await family.get('k', { asOf: 6000 }))).toBe('5000');
+  await store.close();
+});
+
+it('merges compute a statistic as it was declared, whatever becomes of the declaration', async () => {
+  const column = { type: 'uint8' as const, offset: 0 };
+  const statistics = [{ type: 'minMax' as const, name: 'first', column }];
+  const store = await open('memory:', { ...quiet, families: { default: { statistics } } });
+  column.offset = 1;
+  for (const key of ['a', 'b']) await store.put(key, Uint8Array.of(7, 200));
+  await store.compact();
+  const prune: Prune = { mayMatch: ({ first }) => (first as { min: number }).min <= 7, where: () => true };
+  const keys: unknown[] = [];
+  for await (const { key } of store.scan({ prune })) keys.push(text(key));
+  expect(keys).toEqual(['a', 'b']);
+  await store.close();
+});
+
 it('the bounds of shards that `stats` tells are copies', async () => {
   const store = await open('memory:', { ...quiet, shards: ['g'] });
   await store.put('h', 'there');

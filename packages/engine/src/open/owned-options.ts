@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { copyBytes, isBytes } from '@clortho/base';
 import { copyOptions } from '../input/known-options.ts';
+import { ownedTime } from '../input/time.ts';
 import type { FamilyOptions, OpenOptions } from '../options.ts';
 import type { StoreLocation } from './url.ts';
 
@@ -27,11 +28,24 @@ export function ownedOptions(options: OpenOptions): OpenOptions {
 
 /** The same for a family. */
 export function ownedFamilyOptions(options: FamilyOptions): FamilyOptions {
-  const { log, retention, statistics } = options;
+  const { merge, filter, log, retention, statistics } = options;
   return {
     ...copyOptions(options, 'family'),
+    merge: ownedReference(merge),
+    filter: ownedReference(filter),
     log: log && copyOptions(log, 'log'),
-    retention: retention && copyOptions(retention, 'retention'),
-    statistics: Array.isArray(statistics) ? [...statistics] : statistics,
+    retention: retention && { ...copyOptions(retention, 'retention'), since: ownedTime(retention.since) },
+    statistics: Array.isArray(statistics) ? Array.from(statistics, ownedReference) : statistics,
   };
+}
+
+/** Returns a copy of what declares a function or names its module; the function itself, and what is malformed, as it is. */
+function ownedReference<Reference>(reference: Reference): Reference {
+  if (!isData(reference) || Object.values(reference).some((field) => typeof field === 'function'))
+    return reference;
+  return isData(reference.column) ? { ...reference, column: { ...reference.column } } : { ...reference };
+}
+
+function isData(value: unknown): value is { readonly column?: unknown } {
+  return typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 }
