@@ -299,6 +299,42 @@ describe('what a row filter has let go of keys that ascend', () => {
   });
 });
 
+describe('a row filter that reads the store', () => {
+  /** Returns a store whose filter does `during` once it is set. */
+  async function nosy(): Promise<{ store: Store; hook: { during?: () => unknown } }> {
+    const hook: { during?: () => unknown } = {};
+    const keep = (): boolean => {
+      hook.during?.();
+      return true;
+    };
+    const store = await openWith(newBackends(), { filter: { name: 'nosy', version: 1, keep } });
+    onTestFinished(() => store.close());
+    await store.put('mine', 'my value', { timestamp: 1, family: 'f' });
+    await store.put('other', 'its value', { timestamp: 2 });
+    await store.get('other');
+    return { store, hook };
+  }
+
+  it('is refused', async () => {
+    const { store, hook } = await nosy();
+    hook.during = () => store.peek('other');
+    expect(await messageOf(() => store.get('mine', { family: 'f' }))).toMatch(
+      /not read a store: filter=nosy/,
+    );
+    expect(text(await store.get('other'))).toBe('its value');
+  });
+
+  it('and goes on all the same does not give a read the value of another key', async () => {
+    const { store, hook } = await nosy();
+    const codes: Promise<unknown>[] = [];
+    hook.during = () => codes.push(codeOf(() => store.get('other')));
+    // From its file, and then as a row that is known.
+    for (let reads = 0; reads < 3; reads += 1)
+      expect(text(await store.get('mine', { family: 'f' }))).toBe('my value');
+    expect(new Set(await Promise.all(codes))).toEqual(new Set(['CLORTHO_INVALID']));
+  });
+});
+
 async function rowsIn(store: Store): Promise<number> {
   const families = (await store.stats()).shards.flatMap((shard) => shard.families);
   return families.flatMap(({ entries }) => entries).reduce((sum, { rows }) => sum + rows, 0);

@@ -20,7 +20,7 @@ export interface RowFilter {
   readonly version: number;
   /**
    * Returns whether the row is kept, or the timestamp (in microseconds) from which it is gone. Key and value are views
-   * that must not be changed or kept.
+   * that must not be changed or kept. It must not read a store.
    */
   keep(key: Uint8Array, value: Uint8Array, timestamp: number): boolean | number;
 }

@@ -21,6 +21,7 @@ import {
 import { type CollectorDefinition, checkCollectors, codecByName, type RangeDeletes } from '@clortho/sst';
 import { timestampOf } from '../input/time.ts';
 import type { FamilyKind, FamilyOptions, RetentionOptions } from '../options.ts';
+import { guardedFilter } from './filter-guard.ts';
 import {
   CODECS,
   FAMILY_KINDS,
@@ -146,7 +147,8 @@ export async function bindFamily(record: FamilyRecord, options: FamilyOptions = 
   }
   const ttlMicros = record.ttlMs === 0 ? undefined : record.ttlMs * 1000;
   const filterReference = options.filter ?? missingFilter(record);
-  const plain: VersionRules = { operator, ttlMicros, filter: filter ?? missingFilter(record) };
+  const judge = filter === undefined ? missingFilter(record) : guardedFilter(filter);
+  const plain: VersionRules = { operator, ttlMicros, filter: judge };
   return {
     record,
     operator,

@@ -12,6 +12,7 @@ import { type FamilyFiles, NO_FILES, type ShardState } from '@clortho/manifest';
 import { BLOCKED, NEVER, ROW } from '@clortho/sst';
 import type { OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
+import { checkOutsideFilter } from '../catalog/filter-guard.ts';
 import type { Tables } from '../view/tables.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownRows } from './known-rows.ts';
@@ -78,6 +79,7 @@ export class PointReads {
     now: number,
     reach: Reach,
   ): Peeked {
+    checkOutsideFilter();
     if (asOf !== undefined) checkHorizon(state, family, asOf);
     const hash = this.#hash;
     hashBytes(key, 0, key.length, hash);
@@ -109,6 +111,7 @@ export class PointReads {
     key: Uint8Array,
     now: number,
   ): FoundVersion | undefined | LookupTarget {
+    checkOutsideFilter();
     const files = filesOf(state, family);
     // There a merge gives rows other timestamps than they are known by.
     if (family.record.forgetTimestamps)
