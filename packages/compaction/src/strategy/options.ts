@@ -18,7 +18,7 @@ export interface KvOptions extends MergeLimits {
   readonly baseFraction: number;
   /** … and at least this size, … */
   readonly baseBytesMin: number;
-  /** … or this many operands and range deletes: they take a few bytes each, and a read may have to go through all of them. */
+  /** … or this many operands and range deletes, or eight times as many deletes: they take a few bytes each, and a read may have to go through all of them. */
   readonly baseUnresolvedMin: number;
   /** Where nothing was committed for a while, delta goes into base when it reaches this fraction of it. */
   readonly restFraction: number;

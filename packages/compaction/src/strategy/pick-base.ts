@@ -34,6 +34,8 @@ import { TakenKeys } from './taken-keys.ts';
 
 /** What the newest runs may come to, as a fraction of all, to wait for the next merge into base. */
 const LIGHT_FRACTION = 0.3;
+/** A delete counts for so much of an operand: only scans go through many, and only the first of a process. */
+const DELETE_WEIGHT = 1 / 8;
 
 /** Returns the merge into base that is due, if any: where delta is largest in proportion to what lies below. */
 export function pickBase(state: CompactionState, options: KvOptions): MergePlan | undefined {
@@ -75,10 +77,13 @@ function isOneLightPart(
   return above + below <= options.partBytesMax && above < options.baseFraction * below;
 }
 
-/** Returns how many operands and range deletes runs have; as of deletes, none count that are straight from a commit. */
+/** Returns for how many operands the operands and deletes of runs count; none do that are straight from a commit. */
 function unresolvedIn(runs: readonly Run[]): number {
   const merged = runs.flatMap(({ level, files }) => (level === 0 ? [] : files));
-  return merged.reduce((sum, { merges, rangeDeletes }) => sum + merges + rangeDeletes, 0);
+  return merged.reduce(
+    (sum, file) => sum + file.merges + file.rangeDeletes + DELETE_WEIGHT * file.deletes,
+    0,
+  );
 }
 
 /** Tells whether many runs come to so little that they are merged with each other first: base would be written again for nothing. */

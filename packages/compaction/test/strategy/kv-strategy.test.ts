@@ -478,17 +478,21 @@ describe('drops', () => {
   });
 });
 
-describe.each(['merges', 'rangeDeletes'] as const)('thousands of %s in a few bytes', (kind) => {
+describe.each([
+  ['merges', 8192],
+  ['rangeDeletes', 8192],
+  ['deletes', 65_536],
+] as const)('thousands of %s in a few bytes', (kind, enough) => {
   const planned = (count: number, level: number, ...below: CompactionFile[]): Plan =>
     kvStrategy()(stateOf([delta({ id: 'many', run: 5, level, [kind]: count }), ...below]));
 
   it('go into base, once they have been merged', () => {
-    expect(planned(8192, 1)).toMatchObject({ kind: 'merge', output: 'base' });
-    expect(planned(8191, 1).kind).toBe('nothing');
-    expect(planned(8192, 0).kind).toBe('nothing');
+    expect(planned(enough, 1)).toMatchObject({ kind: 'merge', output: 'base' });
+    expect(planned(enough - 1, 1).kind).toBe('nothing');
+    expect(planned(enough, 0).kind).toBe('nothing');
   });
 
   it('do not have much more than themselves rewritten', () => {
-    expect(planned(8192, 1, current({ id: 'large', bytes: 1e6, rows: 0 })).kind).toBe('nothing');
+    expect(planned(enough, 1, current({ id: 'large', bytes: 1e6, rows: 0 })).kind).toBe('nothing');
   });
 });
