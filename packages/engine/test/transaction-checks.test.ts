@@ -45,7 +45,16 @@ function writeAround(store: Store, number: number): Promise<unknown> {
   );
 }
 
-describe('a range that was read', () => {
+/** Reads all rows, and returns how many there are. */
+const READS = {
+  range: async (tx: Transaction) => (await rowsOf(tx.scan({ family, prefix: 'row/' }))).length,
+  keys: async (tx: Transaction) => {
+    const keys = Array.from({ length: ROWS }, (_, row) => keyOf(row));
+    return (await tx.getMany(keys, { family })).filter((value) => value !== undefined).length;
+  },
+};
+
+describe.each(['range', 'keys'] as const)('what was read as %s', (way) => {
   it.each<[string, FamilyOptions, (other: Store) => Promise<unknown>]>([
     ['a commit', {}, (other) => writeAround(other, 0)],
     ['a commit that is merged into base', {}, (other) => writeAround(other, 0).then(() => other.compact())],
@@ -58,22 +67,33 @@ describe('a range that was read', () => {
       },
     ],
     ['a commit, where rows have a time to live', { ttlMs: 3_600_000 }, (other) => writeAround(other, 0)],
+    [
+      'range deletes right',
+      {},
+      (other) =>
+        other.write([
+          { type: 'deleteRange', family, start: 'a', end: 'row/' },
+          { type: 'deleteRange', family, start: 'row0', end: 'z' },
+        ]),
+    ],
   ])('is not read again after %s around it', async (_, options, meanwhile) => {
     const { store, other, rounds } = await newScene(options);
     let bytesBefore = 0;
     const { value } = await store.transact(async (tx) => {
-      const rows = await rowsOf(tx.scan({ family, prefix: 'row/' }));
+      const count = await READS[way](tx);
       await meanwhile(other);
-      tx.put('count', `${rows.length}`);
+      tx.put('count', `${count}`);
       bytesBefore = (await store.stats()).objects.bytesGot;
       rounds.length = 0;
-      return rows.length;
+      return count;
     });
     expect(value).toBe(ROWS);
     expect((await store.stats()).objects.bytesGot - bytesBefore).toBeLessThan((ROWS * 100) / 8);
     expect(sumOf(rounds)).toBeLessThanOrEqual(4);
   });
+});
 
+describe('a range that was read', () => {
   it('is read again beside the others, where that must be', async () => {
     const { store, other, rounds } = await newScene({ retention: { versions: 1 } });
     await store.transact(async (tx) => {
@@ -175,7 +195,8 @@ describe('a range that was read', () => {
     ]);
   }
 
-  it.each([1, 2, 3, 4])('stands if, and only if, it shows the same versions: seed %i', async (seed) => {
+  const cases = [1, 2, 3, 4].flatMap((seed) => [[seed, 'by a scan'] as const, [seed, 'key by key'] as const]);
+  it.each(cases)('stands if, and only if, it shows the same versions: seed %i, %s', async (seed, way) => {
     const random = seededRandom(seed);
     const backends = newBackends();
     const families = { [family]: { merge: 'append' } } as const;
@@ -189,7 +210,12 @@ describe('a range that was read', () => {
       );
       if (below(random, 2) === 0) await other.compact();
       const first = below(random, KEYS);
-      const range = { family, gte: keyOf(first), lt: keyOf(first + below(random, KEYS)) };
+      const count = below(random, KEYS);
+      const range = { family, gte: keyOf(first), lt: keyOf(first + count) };
+      // With many beside them that nobody writes.
+      const keys = Array.from({ length: count + 100 }, (_, at) =>
+        at < count ? keyOf(first + at) : `y${at}`,
+      );
       const versions = async (): Promise<string> => {
         let found = '';
         for await (const { key, timestamp } of other.scan(range)) found += `${key.join()}@${timestamp} `;
@@ -200,7 +226,8 @@ describe('a range that was read', () => {
       const code = await codeOf(() =>
         store.transact(
           async (tx) => {
-            await rowsOf(tx.scan({ ...range, reverse: round % 2 === 0 }));
+            if (way === 'key by key') await tx.getMany(keys, { family });
+            else await rowsOf(tx.scan({ ...range, reverse: round % 2 === 0 }));
             for (let left = 1 + below(random, 6); left > 0; left -= 1) await change(other, random);
             if (below(random, 2) === 0) await other.compact();
             tx.put('k', 'v');

@@ -165,8 +165,15 @@ export class ReadSet {
           doubtful.push(point);
       }),
     );
+    // A few are looked up all at once, and mostly known. The blocks of many may be in no cache any more.
+    const areMany = doubtful.length > GETS_IN_FLIGHT_MAX;
     await overlapping(doubtful.length, GETS_IN_FLIGHT_MAX, async (index) => {
       const { family, key, timestamp } = doubtful[index] as PointRead;
+      if (areMany) {
+        await pace.step();
+        const read = { family, interval: { start: key, end: keySuccessor(key) }, oldest: timestamp ?? NEVER };
+        if (!(await this.#isDoubtful(read, newest, edits, validation))) return;
+      }
       const version = await reader.versionIn(newest, family, key, signal);
       if (version !== timestamp)
         throw conflict(`a key that was read: ${timestamp ?? 'absent'} is ${version ?? 'absent'}`);
@@ -185,9 +192,9 @@ export class ReadSet {
     this.#time = Math.max(this.#time, time);
   }
 
-  /** Tells whether a range has to be read again. `edits` are those of the shards of `newest`. */
+  /** Tells whether a range or a key has to be read again. `edits` are those of the shards of `newest`. */
   async #isDoubtful(
-    { family, interval: whole, oldest }: RangeRead,
+    { family, interval: whole, oldest }: Pick<RangeRead, 'family' | 'interval' | 'oldest'>,
     newest: StoreView,
     edits: readonly (readonly Edit[] | undefined)[],
     { tables, timestamp, signal }: Validation,
