@@ -204,8 +204,8 @@ export class Store {
     checkNames(options, 'warm');
     checkListener(options.onProgress, 'onProgress');
     const family = this.#opened.catalog.byName(options.family);
-    const { source, clock, turns } = this.#parts.readerContext;
-    const context = { source, clock, turns, tables: this.#parts.tables, files: this.#parts.files };
+    const { source, clock, time, turns } = this.#parts.readerContext;
+    const context = { source, clock, time, turns, tables: this.#parts.tables, files: this.#parts.files };
     const interval = keyIntervalOf(ownedRange(options));
     const { onProgress } = options;
     return this.#parts.untilClosed(options.signal, (signal) =>

@@ -244,6 +244,32 @@ describe('warming a store', () => {
     expect(await getsOf(scene, () => rowsOf(store.scan(range)))).toBe(0);
   });
 
+  it('brings no rows to the disk for range deletes elsewhere', async () => {
+    const scene = await newScene(1);
+    await using writer = await open('memory:', { ...quiet, ...scene });
+    const rows = Array.from({ length: 1900 }, (_, row) => put(row));
+    await writer.write([{ type: 'deleteRange', start: keyOf(0), end: keyOf(2000) }, ...rows]);
+    const diskCache = { directory: await temporaryDirectory() };
+    await using store = await open('memory:', { ...quiet, ...scene, diskCache });
+    const { files, bytes, missingBytes } = await store.warm({ prefix: 'other/' });
+    expect([files, missingBytes]).toEqual([1, 0]);
+    expect(bytes).toBeLessThan(MIB / 2);
+  });
+
+  it('leaves out files whose rows have all expired', async () => {
+    const options = {
+      ...quiet,
+      ...newBackends(),
+      time: 'external',
+      families: { default: { ttlMs: 1 } },
+    } as const;
+    await using writer = await open('memory:', options);
+    for (const timestamp of [1000, 1001, 2000]) await writer.write([put(timestamp)], { timestamp });
+    await using store = await open('memory:', options);
+    expect((await store.warm()).files).toBe(2);
+    expect(await rowsOf(store.scan())).toHaveLength(2);
+  });
+
   it('brings of a file that was split what either shard shows, and nothing that neither does', async () => {
     const options = { ...quiet, ...newBackends(), tuning: { threads: 0 } };
     await using writer = await open('memory:', options);

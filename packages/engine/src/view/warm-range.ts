@@ -15,6 +15,7 @@ import {
   abortable,
   type Clock,
   compareBytes,
+  EMPTY_BYTES,
   intersectIntervals,
   isEmptyInterval,
   type KeyInterval,
@@ -24,10 +25,13 @@ import { type FileEntry, NO_FILES } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
 import type { WarmOptions, WarmResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
+import type { TimeMode } from '../options.ts';
 import { overlapping } from '../overlapping.ts';
 import { Pace } from '../pace.ts';
 import { overlaps } from '../read/file-bounds.ts';
+import { expiredFloor } from '../read/read-time.ts';
 import type { ViewSource } from '../read/reader.ts';
+import { latestTime, nowOf } from '../read/time-of-read.ts';
 import type { Turns } from '../read/turns.ts';
 import { viewAfter } from './restarts.ts';
 import { type StoreView, shardInterval } from './store-view.ts';
@@ -40,6 +44,7 @@ export interface WarmContext {
   readonly tables: Tables;
   readonly files: StoredFiles;
   readonly clock: Clock;
+  readonly time: TimeMode;
   readonly turns: Turns;
 }
 
@@ -67,6 +72,7 @@ const IN_VAIN_FRACTION = 1 / 8;
 const SMALL_BYTES_MAX = 256 * 1024;
 /** Files up to this size are brought to disk whole: that is one request. */
 const WHOLE_BYTES_MAX = 1024 * 1024;
+const NO_KEYS: KeyInterval = { start: EMPTY_BYTES, end: EMPTY_BYTES };
 
 /** Warms the files of the newest state that hold keys of the interval. */
 export async function warmRange(
@@ -78,11 +84,11 @@ export async function warmRange(
   const { refreshed } = context.turns;
   if (refreshed !== undefined) await abortable(refreshed, options.signal);
   if (context.files.diskRoom > 0) {
-    const result = await warmFiles(context.source, disk(context, options.signal), family, interval, options);
+    const result = await warmFiles(context, disk(context, options.signal), family, interval, options);
     // It may have turned out to be full, or broken.
     if (context.files.diskRoom > 0) return result;
   }
-  return warmFiles(context.source, memory(context, options.signal), family, interval, options);
+  return warmFiles(context, memory(context, options.signal), family, interval, options);
 }
 
 function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): Destination {
@@ -90,10 +96,12 @@ function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): 
   let unprotected = room;
   const open = openingIfRoom(tables, signal);
   // A whole file is fetched first, so that its tail is found on disk.
-  const extentOf = async ({ file, keys }: Part): Promise<Extent> =>
-    file.bytes > WHOLE_BYTES_MAX && !isInside(file, keys)
+  const extentOf = async ({ file, keys }: Part): Promise<Extent> => {
+    if (isEmptyInterval(keys)) return { offset: file.bytes - file.tailBytes, bytes: file.tailBytes };
+    return file.bytes > WHOLE_BYTES_MAX && !isInside(file, keys)
       ? (await tables.openAside(file, signal)).extentOf(keys.start, keys.end)
       : { offset: 0, bytes: file.bytes };
+  };
   return {
     room: () => room,
     async protect(part) {
@@ -179,7 +187,7 @@ function blocksOf(sst: Sst, { file, keys }: Part): readonly [number, number] {
 }
 
 async function warmFiles(
-  source: ViewSource,
+  { source, clock, time }: WarmContext,
   destination: Destination,
   family: Family,
   interval: KeyInterval,
@@ -189,7 +197,9 @@ async function warmFiles(
   const sums = { bytes: 0, missingBytes: 0 };
   let view = await source.atLeast({ atLeast: undefined });
   for (const restarts: string[] = []; ; ) {
-    const left = partsOf(view, family, interval).filter(({ file }) => !done.has(file.id));
+    const left = partsOf(view, family, interval, nowOf(family, time, clock)).filter(
+      ({ file }) => !done.has(file.id),
+    );
     const filesTotal = done.size + left.length;
     const bringAll = (some: readonly Part[], atOnce: number): Promise<void> =>
       overlapping(some.length, atOnce, async (index) => {
@@ -235,15 +245,17 @@ async function afterOthers(
   return own.finally(() => loads.delete(own));
 }
 
-/** Returns what reads of the newest state may ask for these keys, each object once. A scan opens all files with range deletes of its shard. */
-function partsOf(view: StoreView, { record }: Family, interval: KeyInterval): Part[] {
+/** Returns what reads of the newest state may ask for these keys, each object once. A scan opens all files with range deletes of its shard. For `now` see `nowOf`. */
+function partsOf(view: StoreView, family: Family, interval: KeyInterval, now: number): Part[] {
   const parts = new Map<string, Part>();
   view.shards.forEach((state, position) => {
     if (isEmptyInterval(intersectIntervals(interval, shardInterval(view, position)))) return;
-    const { delta, current } = state.files.get(record.number) ?? NO_FILES;
+    const { delta, current } = state.files.get(family.record.number) ?? NO_FILES;
+    const floor = expiredFloor(family, latestTime(state, now));
     for (const file of [...delta, ...current]) {
-      if (file.rangeDeletes === 0 && !overlaps(file, interval)) continue;
-      const keys = intersectIntervals(interval, { start: file.lower, end: file.upper });
+      const hasRows = file.maxTimestamp > floor && overlaps(file, interval);
+      if (file.rangeDeletes === 0 && !hasRows) continue;
+      const keys = hasRows ? intersectIntervals(interval, { start: file.lower, end: file.upper }) : NO_KEYS;
       parts.set(file.id, { file, keys: spanning(keys, parts.get(file.id)?.keys ?? keys) });
     }
   });
