@@ -247,6 +247,21 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     await store.close();
   });
 
+  it('are those of the last filling, where a range was cleared and filled again with the same keys', async () => {
+    await using store = await newStore({ cacheBytes: 0 });
+    const asked = async (options: ScanOptions = {}): Promise<number> => {
+      const { misses: before } = (await store.stats()).blockCache;
+      expect(await rowsOf(store.scan({ ...options, reverse }))).toHaveLength(ROWS);
+      return (await store.stats()).blockCache.misses - before;
+    };
+    const once = await asked();
+    const times: number[] = [];
+    for (let round = 0; round < 6; round += 1)
+      times.push((await store.write([deleteRange(0, ROWS), ...puts(0, ROWS)])).timestamp);
+    expect(await asked()).toBeLessThan(1.5 * once);
+    expect(await asked({ asOf: times[3] })).toBeLessThan(1.5 * once);
+  });
+
   it('are few of files that have expired', async () => {
     let now = START;
     const clock = { ...systemClock, now: () => now };

@@ -84,6 +84,23 @@ export class HiddenKeys {
     return this.#saves(ahead, floor, SAVED_TIMES_MIN * (come - this.#gaps.blockBytes)) ? ahead : undefined;
   }
 
+  /**
+   * Returns the keys of the scan from one on, to which a leg with `floor` has come after `shownBytes` of rows, if a range delete over that key
+   * leaves out enough for a jump. Where a range was cleared and filled again no key is hidden, but all that it had before are.
+   */
+  clearedFrom(key: Uint8Array, rules: VersionRules, floor: number, shownBytes: number): Gap | undefined {
+    const { interval, reverse, target } = this.#range;
+    const { rangeDeletes } = rules;
+    const deleted = rangeDeletes?.newestAt(rangeDeletes.locate(key, 0, key.length), target.time.asOf);
+    if (deleted === undefined || deleted - 1 <= floor) return undefined;
+    const gap = this.#gapAround(key, deleted - 1, rules);
+    const rest = reverse ? keyInterval(interval.start, keySuccessor(key)) : keyInterval(key, interval.end);
+    const { start, end } = intersectIntervals(rest, gap);
+    const ahead = { start, end, floor: gap.floor };
+    const come = Math.max(this.#gaps.blockBytes, Math.min(shownBytes, COME_BYTES_MAX));
+    return this.#saves(ahead, floor, SAVED_TIMES_MIN * come) ? ahead : undefined;
+  }
+
   /** Returns a gap that holds a key, and in which no row of a file counts. */
   gapIn(file: FileEntry, key: Uint8Array, rules: VersionRules): Gap | undefined {
     const newest = Math.min(file.maxTimestamp, this.#range.target.time.asOf);

@@ -37,6 +37,8 @@ export const HIDDEN_KEYS_MAX = 1024;
 const PASSED_BYTES_MAX = 1024 * 1024;
 /** To fold an operand takes as long as to pass so many. */
 const FOLD_BYTES = 1024;
+/** To look for files that can be left out is little beside going through so many blocks of old versions. */
+const OLDER_BLOCKS_MIN = 2;
 
 /** A scan in progress. */
 export class ShardScan {
@@ -51,6 +53,8 @@ export class ShardScan {
   #hiddenKeys: HiddenKeys | undefined;
   /** What the fills before this one have gathered. */
   #shownBytes = 0;
+  /** What it has passed of keys that it shows, since it last looked whether a range delete lies over their old versions. */
+  #olderBytes = 0;
 
   /** Begins a scan; whatever it needs to have loaded, the first fill is blocked on. */
   constructor(range: ShardRange, gaps: KnownGaps) {
@@ -119,7 +123,12 @@ export class ShardScan {
     while (into.length < rowsMax && into.bytes < bytesMax) {
       const leg = this.#leg;
       if (this.#group?.begun !== true) {
-        if (this.#hiddenKeys?.areAny !== true) passed += leg.takePuts(into, rules, rowsMax, bytesMax);
+        if (this.#hiddenKeys?.areAny !== true) {
+          const older = leg.takePuts(into, rules, rowsMax, bytesMax);
+          passed += older;
+          this.#olderBytes += older;
+          if (rules.rangeDeletes !== undefined && this.#leavesCleared(rules, into)) continue;
+        }
         if (into.length >= rowsMax || into.bytes >= bytesMax || passed >= PASSED_BYTES_MAX) break;
         if (leg.step !== BLOCKED && !leg.isWithin()) {
           if (this.#leaveLeg()) continue;
@@ -145,6 +154,7 @@ export class ShardScan {
         if (group.kinds[0] === MERGE) onFolded?.(into.length);
         if (resolved.owned) noteFold(target, group, resolved);
         into.addResolved(group, resolved);
+        this.#olderBytes += group.bytesPassed;
       }
       passed += group.bytesPassed + FOLD_BYTES * Math.max(0, group.length - 1);
       group.clear();
@@ -159,6 +169,17 @@ export class ShardScan {
     if (this.#range.pruning !== undefined) return;
     const gap = this.#hidden().add(group, rules, this.#leg.floor, shownBytes);
     if (gap !== undefined) this.#enter(gap, gap.floor);
+  }
+
+  /** Looks now and then whether the files that a range delete has cleared can be left out from the next key on. Tells whether they are. */
+  #leavesCleared(rules: VersionRules, into: GatheredRows): boolean {
+    const isDue = this.#olderBytes >= OLDER_BLOCKS_MIN * this.#gaps.blockBytes;
+    const key = isDue && this.#range.pruning === undefined ? this.nextKey() : undefined;
+    if (key === undefined) return false;
+    this.#olderBytes = 0;
+    const gap = this.#hidden().clearedFrom(key, rules, this.#leg.floor, this.#shownBytes + into.bytes);
+    if (gap !== undefined) this.#enter(gap, gap.floor);
+    return gap !== undefined;
   }
 
   #hidden(): HiddenKeys {
