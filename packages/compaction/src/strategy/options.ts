@@ -18,7 +18,7 @@ export interface KvOptions extends MergeLimits {
   readonly baseFraction: number;
   /** … and at least this size, … */
   readonly baseBytesMin: number;
-  /** … or this many operands and range deletes, or eight times as many deletes: they take a few bytes each, and a read may have to go through all of them. */
+  /** … or this many operands and range deletes, 8 times as many deletes, or 32 times as many rows that may have ended: they take a few bytes each, and a read may have to go through all. */
   readonly baseUnresolvedMin: number;
   /** Where nothing was committed for a while, delta goes into base when it reaches this fraction of it. */
   readonly restFraction: number;
@@ -38,6 +38,8 @@ export interface KvOptions extends MergeLimits {
   readonly forgetTimestamps: boolean;
   /** Files of at least this size move to Current without a merge where nothing else has their keys. */
   readonly moveBytesMin: number;
+  /** The family has a row filter: any row of delta may have ended. Not by default. */
+  readonly isFiltered: boolean;
   /** Files of Current are merged when a row filter has let go half of them: `false` where the filter is not at hand. */
   readonly mergesFiltered: boolean;
 }
@@ -66,6 +68,7 @@ export const KV_DEFAULTS: KvOptions = {
   versions: 0,
   forgetTimestamps: false,
   moveBytesMin: 8 * 1024 * 1024,
+  isFiltered: false,
   mergesFiltered: true,
 };
 

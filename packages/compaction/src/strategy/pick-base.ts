@@ -11,7 +11,7 @@
  *   are fences.
  * - Ranges of merges that run side by side are disjoint; an input may then be shared, each takes its part of it.
  */
-import { type BasePart, baseParts } from './base-parts.ts';
+import { type BasePart, baseParts, type Freeing } from './base-parts.ts';
 import type { CompactionFile } from './compaction-file.ts';
 import { coverOf } from './key-span.ts';
 import type { KvOptions } from './options.ts';
@@ -36,6 +36,8 @@ import { TakenKeys } from './taken-keys.ts';
 const LIGHT_FRACTION = 0.3;
 /** A delete counts for so much of an operand: only scans go through many, and only the first of a process. */
 const DELETE_WEIGHT = 1 / 8;
+/** So do they through rows that a range delete or a row filter has ended. All may be alive, though, and then base gets smaller files. */
+const ROW_WEIGHT = 1 / 32;
 
 /** Returns the merge into base that is due, if any: where delta is largest in proportion to what lies below. */
 export function pickBase(state: CompactionState, options: KvOptions): MergePlan | undefined {
@@ -46,7 +48,8 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   const staying = stored.filter((run) => !isGoing(state, run));
   const count = staying.length + Math.min(1, stored.length - staying.length);
   const areTooMany = count > options.deltaRunsMax && !areLight(state, options, all);
-  const isSmall = bytesOf(runs) < options.baseBytesMin && unresolvedIn(runs) < options.baseUnresolvedMin;
+  const isSmall =
+    bytesOf(runs) < options.baseBytesMin && unresolvedIn(runs, options) < options.baseUnresolvedMin;
   const hasDeletes = runs.some(({ files }) => files.some((file) => mergedDeletes(file) > 0));
   if (runs.length === 0 || (!areTooMany && isSmall && !hasDeletes)) return undefined;
   const current = overlappingCurrent(state, runs);
@@ -77,13 +80,13 @@ function isOneLightPart(
   return above + below <= options.partBytesMax && above < options.baseFraction * below;
 }
 
-/** Returns for how many operands the operands and deletes of runs count; none do that are straight from a commit. */
-function unresolvedIn(runs: readonly Run[]): number {
+/** Returns for how many operands all that reads may have to go through in runs counts; nothing does that is straight from a commit. */
+function unresolvedIn(runs: readonly Run[], { isFiltered }: KvOptions): number {
   const merged = runs.flatMap(({ level, files }) => (level === 0 ? [] : files));
-  return merged.reduce(
-    (sum, file) => sum + file.merges + file.rangeDeletes + DELETE_WEIGHT * file.deletes,
-    0,
-  );
+  const mayBeDead = isFiltered || merged.some(({ rangeDeletes }) => rangeDeletes > 0);
+  const countOf = ({ rows, merges, deletes, rangeDeletes }: CompactionFile): number =>
+    merges + rangeDeletes + DELETE_WEIGHT * deletes + (mayBeDead ? ROW_WEIGHT * rows : 0);
+  return merged.reduce((sum, file) => sum + countOf(file), 0);
 }
 
 /** Tells whether many runs come to so little that they are merged with each other first: base would be written again for nothing. */
@@ -102,13 +105,15 @@ export function pickBaseAtRest(
   const runs = deltaRuns(state);
   if (runs.length === 0) return undefined;
   // Deletes straight from a commit count as well, once no readable time needs what they delete.
-  const isFreeing = (file: CompactionFile): boolean =>
+  const counts = (file: CompactionFile): boolean =>
     mergedDeletes(file) > 0 || file.maxTimestamp <= state.horizon;
   const current = overlappingCurrent(state, runs);
-  const parts = freeParts(state, runs, current, options, isFreeing).filter((part) => {
-    const below = bytesOf(part.current);
-    return part.deltaBytes >= options.restFraction * below && part.deltaBytes + below <= bytesMax;
-  });
+  const parts = freeParts(state, runs, current, options, { counts, upper: Number.POSITIVE_INFINITY }).filter(
+    (part) => {
+      const below = bytesOf(part.current);
+      return part.deltaBytes >= options.restFraction * below && part.deltaBytes + below <= bytesMax;
+    },
+  );
   const [part] = parts.sort((left, right) => weightOf(right) - weightOf(left));
   if (part === undefined) return undefined;
   const reason = `nobody writes: ${Math.round(part.deltaBytes)} bytes of delta over ${bytesOf(part.current)} of current`;
@@ -161,10 +166,10 @@ function freeParts(
   runs: readonly Run[],
   current: readonly CompactionFile[],
   { partBytesMax }: KvOptions,
-  isFreeing?: (file: CompactionFile) => boolean,
+  freeing: Freeing = { counts: (file) => mergedDeletes(file) > 0, upper: state.upper },
 ): BasePart[] {
   const written = new TakenKeys((state.intoBase ?? []).map((job) => job.range));
-  return baseParts(runs, current, partBytesMax, isFreeing).filter(
+  return baseParts(runs, current, partBytesMax, freeing).filter(
     ({ range, delta, current: inside }) =>
       !written.meets(range ?? coverOf([...delta, ...inside])) &&
       !inside.some((file) => isReplaced(state, file)),

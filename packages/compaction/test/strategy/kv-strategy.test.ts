@@ -283,6 +283,26 @@ describe('deletes', () => {
     const many = delta({ id: 'd1', run: 1, level: 1, bytes: 2000, rangeDeletes: 60 });
     expect(ids(plan(stateOf([many, base])))).toEqual(['c1', 'd1']);
   });
+
+  describe('of ranges that may free nothing of a large base', () => {
+    const large = current({ id: 'c1', bytes: 200e6, rows: 1e6 });
+    const MINUTE = 60e6;
+    const planned = (facts: Partial<CompactionFile>, upper: number): string[] => {
+      const trims = delta({ id: 'd1', run: upper, minTimestamp: 0, level: 1, rangeDeletes: 60, ...facts });
+      return ids(plan(stateOf([trims, large], { upper })));
+    };
+
+    it('have it written again in an hour, not at once', () => {
+      expect(planned({}, 30 * MINUTE)).toEqual([]);
+      expect(planned({}, 60 * MINUTE)).toEqual(['c1', 'd1']);
+      expect(planned({ rangeDeletes: 10 }, 600 * MINUTE)).toEqual([]);
+    });
+
+    it('do not wait where they, or the rows beside them, burden readers', () => {
+      expect(planned({ rangeDeletes: 25_000 }, 1)).toEqual(['c1', 'd1']);
+      expect(planned({ rows: 3_200_000 }, 1)).toEqual(['c1', 'd1']);
+    });
+  });
 });
 
 describe('while nobody writes', () => {
@@ -495,4 +515,11 @@ describe.each([
   it('do not have much more than themselves rewritten', () => {
     expect(planned(enough, 1, current({ id: 'large', bytes: 1e6, rows: 0 })).kind).toBe('nothing');
   });
+});
+
+it('many rows in a few bytes go into base if a range delete or a row filter may have ended them', () => {
+  const planned = (rows: number, rangeDeletes: number, isFiltered: boolean): Plan['kind'] =>
+    kvStrategy({ isFiltered })(stateOf([delta({ id: 'many', run: 5, level: 1, rows, rangeDeletes })])).kind;
+  expect([planned(270_000, 1, false), planned(270_000, 0, true)]).toEqual(['merge', 'merge']);
+  expect([planned(250_000, 1, true), planned(3_000_000, 0, false)]).toEqual(['nothing', 'nothing']);
 });

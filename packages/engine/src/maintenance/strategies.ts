@@ -69,7 +69,7 @@ function kvOptions({ record, hasFilter }: Family, tuning: Tuning): Parameters<ty
     ...(partBytes === undefined ? {} : { partBytesMax: partBytes }),
     ...(moveBytes === undefined ? {} : { moveBytesMin: moveBytes }),
     // Only a merge finds out when the rows of a file expire.
-    ...(record.filter === undefined ? {} : { moveBytesMin: Number.POSITIVE_INFINITY }),
+    ...(record.filter === undefined ? {} : { isFiltered: true, moveBytesMin: Number.POSITIVE_INFINITY }),
     historyFileBytesMax: Math.max(KV_DEFAULTS.historyFileBytesMax, 1.25 * fileBytes),
     mergesFiltered: hasFilter,
     versions: record.keepVersions,
