@@ -24,10 +24,17 @@ interface Part {
   readonly range: KeyRange;
 }
 
+/** An input, and what it holds once it is open; infinite unless it is read whole. */
+interface ChainedInput extends Input {
+  readonly bytes: number;
+}
+
 /** For all chains together. A read costs a request, or the way to another thread and back, however long it is. */
 const READ_AHEAD_BYTES_ALL = 12 * 1024 * 1024;
 const READ_AHEAD_BYTES_LEAST = 1024 * 1024;
 const READ_AHEAD_BYTES_MOST = 3 * 1024 * 1024;
+/** Of small files, so many of a chain are asked for ahead at most, within its share of the bytes for all. */
+const AHEAD_FILES_MAX = 32;
 /** Of files that are opened for their range deletes before their rows are due, so much is read whole; of the others only the tails. */
 const EARLY_BYTES_MAX = 8 * 1024 * 1024;
 
@@ -49,18 +56,48 @@ export async function openInputs(
   const readAheadBytes = given ?? readAheadOf(disjoint.length);
   const rangeDeletes: RangeDelete[] = [];
   let earlyBytes = 0;
-  const inputOf = async ({ file, range }: Part, placeInChain: number): Promise<Input> => {
-    if (file.rangeDeletes === 0) return { range, open: () => openFile(file, io, readAheadBytes, signal) };
-    const isEarly = placeInChain > 0;
-    const wholeBytesMax = isEarly ? Math.min(readAheadBytes, EARLY_BYTES_MAX - earlyBytes) : readAheadBytes;
-    if (isEarly && file.bytes <= wholeBytesMax) earlyBytes += file.bytes;
-    const { sst } = await openFile(file, io, wholeBytesMax, signal);
+  const inputOf = async ({ file, range }: Part, placeInChain: number): Promise<ChainedInput> => {
+    const isSmall = file.bytes <= readAheadBytes;
+    const later = {
+      range,
+      open: () => openFile(file, io, isSmall, signal),
+      bytes: isSmall ? file.bytes : Number.POSITIVE_INFINITY,
+    };
+    if (file.rangeDeletes === 0) return later;
+    if (isSmall && placeInChain > 0) earlyBytes += file.bytes;
+    const isWhole = isSmall && (placeInChain === 0 || earlyBytes <= EARLY_BYTES_MAX);
+    const { sst } = await openFile(file, io, isWhole, signal);
     // One by one: there may be more than a call takes arguments.
     for (const one of clipRangeDeletes(sst.rangeDeletes, range)) rangeDeletes.push(one);
-    return { range, open: () => Promise.resolve({ sst }) };
+    return isSmall && !isWhole ? later : { ...later, open: () => Promise.resolve({ sst }) };
   };
-  const chains = await Promise.all(disjoint.map((chain) => Promise.all(chain.map(inputOf))));
+  const aheadBytes = READ_AHEAD_BYTES_ALL / disjoint.length;
+  const chains = await Promise.all(
+    disjoint.map(async (chain) => openingAhead(await Promise.all(chain.map(inputOf)), aheadBytes)),
+  );
   return { chains, rangeDeletes, readAheadBytes };
+}
+
+/** Returns inputs that begin to open the next ones with themselves, up to `aheadBytes`: a thousand small files would wait for a request each. */
+function openingAhead(chain: readonly ChainedInput[], aheadBytes: number): Input[] {
+  const ahead = new Map<ChainedInput, Promise<OpenInput>>();
+  return chain.map((input, place) => ({
+    range: input.range,
+    open: (signal) => {
+      const own = ahead.get(input) ?? input.open(signal);
+      ahead.delete(input);
+      let bytes = 0;
+      for (const next of chain.slice(place + 1, place + 1 + AHEAD_FILES_MAX)) {
+        bytes += next.bytes;
+        if (bytes > aheadBytes) break;
+        if (ahead.has(next)) continue;
+        const opening = next.open(signal);
+        opening.catch(() => undefined); // Whoever comes to it is told; if nobody does, nobody misses it.
+        ahead.set(next, opening);
+      }
+      return own;
+    },
+  }));
 }
 
 function readAheadOf(chains: number): number {
@@ -77,18 +114,18 @@ export function boundsWithin({ summary }: Sst, { lower, upper }: KeyRange): Part
   };
 }
 
-/** Opens an input; one of at most `wholeBytesMax` is read whole, and opened from memory. */
+/** Opens an input; one that `isWhole` is read at once, and opened from memory. */
 async function openFile(
   file: CompactionFile,
   io: MergeIo,
-  wholeBytesMax: number,
+  isWhole: boolean,
   signal: AbortSignal | undefined,
 ): Promise<OpenInput> {
   const { id, bytes: size, tailBytes, run } = file;
   const source = io.open(file);
   // Every row is read, so the filter is of no use.
   const options = { timestamp: file.uniform ? run : undefined, name: id, ignoreFilter: true };
-  if (size > wholeBytesMax) return { sst: await Sst.open(source, { ...options, size, tailBytes }, signal) };
+  if (!isWhole) return { sst: await Sst.open(source, { ...options, size, tailBytes }, signal) };
   const whole = await source.read(0, size, signal);
   return { sst: Sst.openBytes(whole, options), close: () => source.done?.(whole) };
 }

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { setImmediate } from 'node:timers/promises';
 import { compareBytes, concatBytes, decodeUtf8, encodeUtf8 } from '@clortho/base';
 import { type MinMax, NEVER, PUT, type RangeDelete, type Row, Sst } from '@clortho/sst';
 import fc from 'fast-check';
@@ -27,6 +28,18 @@ function filled(commits: number, keys: number): FileStore {
   for (let timestamp = 1; timestamp <= commits; timestamp += 1) {
     const rows = Array.from({ length: keys }, (_, index) => put(keyOf(index), timestamp));
     store.commit(timestamp, rows);
+  }
+  return store;
+}
+
+/** Returns commits of one large row that each fill another part of the keys, which a range delete may have cleared. */
+function partitioned(commits: number, valueBytes: number, rangeDeletes: number): FileStore {
+  const store = new FileStore();
+  const value = new Uint8Array(randomBytes(valueBytes));
+  for (let timestamp = 1; timestamp <= commits; timestamp += 1) {
+    const part = keyOf(timestamp);
+    const range = { start: encodeUtf8(`${part}/`), end: encodeUtf8(`${part}0`), timestamp };
+    store.commit(timestamp, [{ ...put(`${part}/a`, timestamp), value }], [range].slice(0, rangeDeletes));
   }
   return store;
 }
@@ -250,15 +263,8 @@ describe('executeMerge', () => {
   });
 
   it('does not hold the rows of files that it opens early for their range deletes', async () => {
-    const store = new FileStore();
-    const [files, fileBytes] = [100, 512 * 1024];
-    const value = new Uint8Array(randomBytes(fileBytes));
-    // Every commit replaces a part of the keys.
-    for (let timestamp = 1; timestamp <= files; timestamp += 1) {
-      const part = keyOf(timestamp);
-      const range = { start: encodeUtf8(`${part}/`), end: encodeUtf8(`${part}0`), timestamp };
-      store.commit(timestamp, [{ ...put(`${part}/a`, timestamp), value }], [range]);
-    }
+    const [files, fileBytes] = [200, 512 * 1024];
+    const store = partitioned(files, fileBytes, 1);
     let [read, written, most] = [0, 0, 0];
     const io: MergeIo = {
       open: ({ id }) => ({
@@ -277,6 +283,31 @@ describe('executeMerge', () => {
     expect(rowsWritten).toBe(files);
     expect(most).toBeLessThan((files * fileBytes) / 4);
   });
+
+  it.each([0, 1])(
+    'does not wait for small files one by one: %i range deletes in each',
+    async (rangeDeletes) => {
+      const files = 200;
+      const store = partitioned(files, 100_000, rangeDeletes);
+      // Reads are answered together, once the merge can do no more.
+      let rounds = 0;
+      let round: Promise<void> | undefined;
+      const open: MergeIo['open'] = ({ id }) => ({
+        read: async (offset, length) => {
+          round ??= setImmediate().then(() => {
+            round = undefined;
+            rounds += 1;
+          });
+          await round;
+          return store.source(id).read(offset, length);
+        },
+      });
+      const options = { sliceMs: Number.POSITIVE_INFINITY };
+      const { rowsWritten } = await executeMerge({ plan: planOf(store) }, { ...store.io, open }, options);
+      expect(rowsWritten).toBe(files);
+      expect(rounds).toBeLessThan(files / 10);
+    },
+  );
 
   it('gives different salts to its outputs, the same ones every time', async () => {
     const bytesOf = async (salt: number): Promise<Uint8Array[]> => {
