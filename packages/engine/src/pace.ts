@@ -16,6 +16,7 @@ export class Pace {
   readonly #sliceMs: number;
   #steps = 0;
   #started: number;
+  #pausing: Promise<void> | undefined;
 
   /** Begins to measure; the clock is read once per `stepsPerLook` steps. */
   constructor(clock: Clock, stepsPerLook: number, sliceMs: number = SLICE_MS) {
@@ -33,10 +34,13 @@ export class Pace {
     return this.#clock.monotonic() - this.#started > this.#sliceMs;
   }
 
-  /** Lets everything else that is ready run. */
-  async pause(): Promise<void> {
-    await this.#clock.sleep(0);
-    this.#started = this.#clock.monotonic();
+  /** Lets everything else that is ready run. Those who work side by side share the pause, and the stretch after it: theirs would add up. */
+  pause(): Promise<void> {
+    this.#pausing ??= this.#clock.sleep(0).finally(() => {
+      this.#pausing = undefined;
+      this.#started = this.#clock.monotonic();
+    });
+    return this.#pausing;
   }
 
   /** Counts a step; returns the pause, if one is due. */
