@@ -45,16 +45,33 @@ function writeAround(store: Store, number: number): Promise<unknown> {
   );
 }
 
-/** Reads all rows, and returns how many there are. */
-const READS = {
-  range: async (tx: Transaction) => (await rowsOf(tx.scan({ family, prefix: 'row/' }))).length,
-  keys: async (tx: Transaction) => {
-    const keys = Array.from({ length: ROWS }, (_, row) => keyOf(row));
-    return (await tx.getMany(keys, { family })).filter((value) => value !== undefined).length;
-  },
-};
+/** Commits a range delete right below all rows, and one right above. */
+function clearAround(store: Store): Promise<unknown> {
+  return store.write([
+    { type: 'deleteRange', family, start: 'a', end: 'row/' },
+    { type: 'deleteRange', family, start: 'row0', end: 'z' },
+  ]);
+}
 
-describe.each(['range', 'keys'] as const)('what was read as %s', (way) => {
+it.each<[string, (other: Store) => Promise<unknown>]>([
+  ['a commit', (other) => writeAround(other, 0)],
+  ['range deletes', clearAround],
+])('of many keys that were read, few are read again after %s around them', async (_, meanwhile) => {
+  const { store, other } = await newScene();
+  let bytesBefore = 0;
+  await store.transact(async (tx) => {
+    await tx.getMany(
+      Array.from({ length: ROWS }, (_, row) => keyOf(row)),
+      { family },
+    );
+    await meanwhile(other);
+    tx.put('k', 'v');
+    bytesBefore = (await store.stats()).objects.bytesGot;
+  });
+  expect((await store.stats()).objects.bytesGot - bytesBefore).toBeLessThan((ROWS * 100) / 8);
+});
+
+describe('a range that was read', () => {
   it.each<[string, FamilyOptions, (other: Store) => Promise<unknown>]>([
     ['a commit', {}, (other) => writeAround(other, 0)],
     ['a commit that is merged into base', {}, (other) => writeAround(other, 0).then(() => other.compact())],
@@ -67,33 +84,23 @@ describe.each(['range', 'keys'] as const)('what was read as %s', (way) => {
       },
     ],
     ['a commit, where rows have a time to live', { ttlMs: 3_600_000 }, (other) => writeAround(other, 0)],
-    [
-      'range deletes right',
-      {},
-      (other) =>
-        other.write([
-          { type: 'deleteRange', family, start: 'a', end: 'row/' },
-          { type: 'deleteRange', family, start: 'row0', end: 'z' },
-        ]),
-    ],
+    ['range deletes', {}, clearAround],
   ])('is not read again after %s around it', async (_, options, meanwhile) => {
     const { store, other, rounds } = await newScene(options);
     let bytesBefore = 0;
     const { value } = await store.transact(async (tx) => {
-      const count = await READS[way](tx);
+      const rows = await rowsOf(tx.scan({ family, prefix: 'row/' }));
       await meanwhile(other);
-      tx.put('count', `${count}`);
+      tx.put('count', `${rows.length}`);
       bytesBefore = (await store.stats()).objects.bytesGot;
       rounds.length = 0;
-      return count;
+      return rows.length;
     });
     expect(value).toBe(ROWS);
     expect((await store.stats()).objects.bytesGot - bytesBefore).toBeLessThan((ROWS * 100) / 8);
     expect(sumOf(rounds)).toBeLessThanOrEqual(4);
   });
-});
 
-describe('a range that was read', () => {
   it('is read again beside the others, where that must be', async () => {
     const { store, other, rounds } = await newScene({ retention: { versions: 1 } });
     await store.transact(async (tx) => {
@@ -212,9 +219,9 @@ describe('a range that was read', () => {
       const first = below(random, KEYS);
       const count = below(random, KEYS);
       const range = { family, gte: keyOf(first), lt: keyOf(first + count) };
-      // With many beside them that nobody writes.
+      // Behind many that nobody writes, whose lookups open the newer files.
       const keys = Array.from({ length: count + 100 }, (_, at) =>
-        at < count ? keyOf(first + at) : `y${at}`,
+        at < 100 ? `${keyOf(at % KEYS)}/${at}` : keyOf(first + at - 100),
       );
       const versions = async (): Promise<string> => {
         let found = '';

@@ -7,11 +7,10 @@
  * So what was read is not read again because others write on both sides of it, however much it is.
  *
  * Invariants:
- * - `false` is certain: while the horizon is not above that state, every later change leaves one of these.
+ * - That nothing has changed is certain: while the horizon is not above that state, every later change leaves one of these.
  */
 import {
   compareBytes,
-  equalBytes,
   hashBytes,
   isClorthoError,
   type KeyInterval,
@@ -19,7 +18,7 @@ import {
   partitionPoint,
 } from '@clortho/base';
 import { type FileEntry, horizonOf, type ShardState } from '@clortho/manifest';
-import { BLOCKED, END, NEVER, type Sst } from '@clortho/sst';
+import { BLOCKED, END, NEVER } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
 import { Pace } from '../pace.ts';
@@ -27,7 +26,7 @@ import { currentWithin } from '../read/fences.ts';
 import { cursorWithin, overlaps } from '../read/file-bounds.ts';
 import { byLastEnd } from '../read/history-order.ts';
 import { filesOf } from '../read/point-reads.ts';
-import { loadRangeDeletes } from '../read/range-deletes.ts';
+import { deletedUpTo, loadRangeDeletes } from '../read/range-deletes.ts';
 import type { Tables } from '../view/tables.ts';
 
 /** As many as a read has runs. */
@@ -50,25 +49,56 @@ export async function mayHaveChanged(
   question: Question,
 ): Promise<boolean> {
   const { family, interval, since } = question;
-  // Rows leave a log without a trace.
-  if (family.record.kind === 'log' || horizonOf(state.head, family.record.number) > since) return true;
-  const { delta, current, history } = filesOf(state, family);
-  const byEnd = byLastEnd(history);
-  const newer = [
-    ...[...delta, ...currentWithin(current, interval)].filter((file) => file.maxTimestamp > since),
-    ...byEnd.slice(partitionPoint(byEnd, (file) => file.maxEndTimestamp <= since)),
-  ].filter((file) => overlaps(file, interval));
+  const newer = newerFiles(state, family, interval, since);
+  if (newer === undefined) return true;
   let isChanged = false;
   try {
     await overlapping(newer.length, FILES_AT_ONCE, async (at) => {
       if (!isChanged && (await hasLaterRow(tables, newer[at] as FileEntry, question))) isChanged = true;
     });
     if (isChanged || newer.every((file) => file.rangeDeletes === 0)) return isChanged;
-    return await hasLaterRangeDelete(tables, delta, question);
+    return await hasLaterRangeDelete(tables, filesOf(state, family).delta, question);
   } catch (error) {
     if (isClorthoError(error, 'CLORTHO_CORRUPT')) return true; // A scan knows when to start over.
     throw error;
   }
+}
+
+/** Tells whether the filters of open files, and range deletes that are at hand, show that no commit in `state` after `since` was on a key. */
+export function isKnownUnchanged(
+  tables: Tables,
+  state: ShardState,
+  family: Family,
+  key: Uint8Array,
+  since: number,
+): boolean {
+  const newer = newerFiles(state, family, { start: key, end: keySuccessor(key) }, since);
+  if (newer === undefined) return false;
+  const hash = { low: 0, high: 0 };
+  hashBytes(key, 0, key.length, hash);
+  if (newer.some((file) => file.rows > 0 && tables.get(file)?.mayContain(hash.low, hash.high) !== false))
+    return false;
+  return (
+    newer.every((file) => file.rangeDeletes === 0) ||
+    deletedUpTo(tables, filesOf(state, family).delta, key) <= since
+  );
+}
+
+/** Returns the files in which commits after `since` have left their traces on an interval; `undefined` if they may have left none. */
+function newerFiles(
+  state: ShardState,
+  family: Family,
+  interval: KeyInterval,
+  since: number,
+): FileEntry[] | undefined {
+  // Rows leave a log without a trace.
+  if (family.record.kind === 'log' || horizonOf(state.head, family.record.number) > since) return undefined;
+  const { delta, current, history } = filesOf(state, family);
+  const byEnd = byLastEnd(history);
+  return [
+    ...[...delta, ...currentWithin(current, interval)].filter((file) => file.maxTimestamp > since),
+    ...byEnd.slice(partitionPoint(byEnd, (file) => file.maxEndTimestamp <= since)),
+  ].filter((file) => overlaps(file, interval));
 }
 
 /** Goes through the fragments within the interval, as its scan has. */
@@ -94,9 +124,7 @@ async function hasLaterRangeDelete(
 async function hasLaterRow(tables: Tables, file: FileEntry, question: Question): Promise<boolean> {
   const { interval, since, signal } = question;
   const isHistory = file.tier === 'history';
-  const sst = await tables.open(file, signal, true);
-  if (isFilteredOut(sst, interval)) return false;
-  const cursor = cursorWithin(sst, file, {
+  const cursor = cursorWithin(await tables.open(file, signal, true), file, {
     lower: interval.start,
     upper: interval.end,
     needed: isHistory ? { endsAbove: since } : { above: since },
@@ -111,12 +139,4 @@ async function hasLaterRow(tables: Tables, file: FileEntry, question: Question):
   } finally {
     cursor.release();
   }
-}
-
-/** Tells whether an interval is one key, of which the filter of a file knows nothing. */
-function isFilteredOut(sst: Sst, { start, end }: KeyInterval): boolean {
-  if (end === undefined || !equalBytes(end, keySuccessor(start))) return false;
-  const hash = { low: 0, high: 0 };
-  hashBytes(start, 0, start.length, hash);
-  return !sst.mayContain(hash.low, hash.high);
 }

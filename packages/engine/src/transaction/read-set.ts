@@ -34,7 +34,7 @@ import {
   stateOfShard,
 } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';
-import { mayHaveChanged } from './changed-since.ts';
+import { isKnownUnchanged, mayHaveChanged } from './changed-since.ts';
 import { RowDigest } from './row-digest.ts';
 
 /** So many shards of a range are looked into at a time. */
@@ -153,7 +153,7 @@ export class ReadSet {
    * @throws {ClorthoError} `CLORTHO_CONFLICT` naming one that does not.
    */
   async validate(newest: StoreView, validation: Validation): Promise<void> {
-    const { reader, timestamp: time, pace, signal } = validation;
+    const { reader, tables, timestamp: time, pace, signal } = validation;
     const edits = newest.shards.map((state) => this.#editsUpTo(state));
     const doubtful: PointRead[] = [];
     await pace.run(
@@ -165,15 +165,13 @@ export class ReadSet {
           doubtful.push(point);
       }),
     );
-    // A few are looked up all at once, and mostly known. The blocks of many may be in no cache any more.
-    const areMany = doubtful.length > GETS_IN_FLIGHT_MAX;
+    // The first lookups open the newer files, whose filters then answer for most other keys: their old blocks may be in no cache any more.
     await overlapping(doubtful.length, GETS_IN_FLIGHT_MAX, async (index) => {
       const { family, key, timestamp } = doubtful[index] as PointRead;
-      if (areMany) {
-        await pace.step();
-        const read = { family, interval: { start: key, end: keySuccessor(key) }, oldest: timestamp ?? NEVER };
-        if (!(await this.#isDoubtful(read, newest, edits, validation))) return;
-      }
+      const state = newest.shards[shardPosition(newest.map, key)] as ShardState;
+      const since = stateOfShard(this.#view, state.head.shard)?.head.upper;
+      const isLasting = since !== undefined && !this.#mayHaveExpired(family, timestamp ?? NEVER, time);
+      if (isLasting && isKnownUnchanged(tables, state, family, key, since)) return pace.step();
       const version = await reader.versionIn(newest, family, key, signal);
       if (version !== timestamp)
         throw conflict(`a key that was read: ${timestamp ?? 'absent'} is ${version ?? 'absent'}`);
@@ -192,9 +190,9 @@ export class ReadSet {
     this.#time = Math.max(this.#time, time);
   }
 
-  /** Tells whether a range or a key has to be read again. `edits` are those of the shards of `newest`. */
+  /** Tells whether a range has to be read again. `edits` are those of the shards of `newest`. */
   async #isDoubtful(
-    { family, interval: whole, oldest }: Pick<RangeRead, 'family' | 'interval' | 'oldest'>,
+    { family, interval: whole, oldest }: RangeRead,
     newest: StoreView,
     edits: readonly (readonly Edit[] | undefined)[],
     { tables, timestamp, signal }: Validation,
