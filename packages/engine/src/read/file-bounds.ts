@@ -27,6 +27,15 @@ export function overlaps(file: Pick<FileEntry, 'lower' | 'upper'>, { start, end 
   return (end === undefined || compareBytes(file.lower, end) < 0) && isBelowUpper(file, start);
 }
 
+/** Tells whether the bounds of the file lie within the interval. */
+export function isInside(
+  { lower, upper }: Pick<FileEntry, 'lower' | 'upper'>,
+  { start, end }: KeyInterval,
+): boolean {
+  if (compareBytes(start, lower) > 0) return false;
+  return end === undefined || (upper !== undefined && compareBytes(upper, end) <= 0);
+}
+
 /** Tells whether `key` lies at or above the lower bound of the file. */
 export function isFromLower(file: Pick<FileEntry, 'lower'>, key: Uint8Array): boolean {
   return compareBytes(file.lower, key) <= 0;

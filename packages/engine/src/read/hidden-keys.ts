@@ -12,8 +12,10 @@ import { EMPTY_BYTES, intersectIntervals, isEmptyInterval, keyInterval, keySucce
 import type { VersionGroup, VersionRules } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import { currentWithin } from './fences.ts';
+import { isInside } from './file-bounds.ts';
 import type { Gap, KnownGaps } from './known-gaps.ts';
 import { expiredFloor } from './read-time.ts';
+import type { ScanLeg } from './scan-leg.ts';
 import { type ShardRange, wantedOf } from './shard-cursor.ts';
 
 /** To walk through this part of a block takes as long as to seek. */
@@ -85,10 +87,15 @@ export class HiddenKeys {
   }
 
   /**
-   * Returns the keys of the scan from one on, to which a leg with `floor` has come after `shownBytes` of rows, if a range delete over that key
-   * leaves out enough for a jump. Where a range was cleared and filled again no key is hidden, but all that it had before are.
+   * Returns the keys of the scan from one on, to which a leg has come after `shownBytes` of rows, if a range delete over that key
+   * leaves out enough for a jump, after which all its inputs read ahead anew. Where a range was cleared and filled again no key is hidden, but all that it had before are.
    */
-  clearedFrom(key: Uint8Array, rules: VersionRules, floor: number, shownBytes: number): Gap | undefined {
+  clearedFrom(
+    key: Uint8Array,
+    rules: VersionRules,
+    { floor, sources }: ScanLeg,
+    shownBytes: number,
+  ): Gap | undefined {
     const { interval, reverse, target } = this.#range;
     const { rangeDeletes } = rules;
     const deleted = rangeDeletes?.newestAt(rangeDeletes.locate(key, 0, key.length), target.time.asOf);
@@ -98,7 +105,7 @@ export class HiddenKeys {
     const { start, end } = intersectIntervals(rest, gap);
     const ahead = { start, end, floor: gap.floor };
     const come = Math.max(this.#gaps.blockBytes, Math.min(shownBytes, COME_BYTES_MAX));
-    return this.#saves(ahead, floor, SAVED_TIMES_MIN * come) ? ahead : undefined;
+    return this.#saves(ahead, floor, SAVED_TIMES_MIN * come * sources.inputs.length) ? ahead : undefined;
   }
 
   /** Returns a gap that holds a key, and in which no row of a file counts. */
@@ -144,7 +151,7 @@ export class HiddenKeys {
     return known !== undefined && known.floor > best.floor ? known : best;
   }
 
-  /** Tells whether a gap has so many bytes in files that its floor leaves out, and `floor` does not. One that is not open counts whole. */
+  /** Tells whether a gap has so many bytes in files that its floor leaves out, and `floor` does not. One that is not open counts if it lies within. */
   #saves(gap: Gap, floor: number, bytesMin: number): boolean {
     const { tables, files, time } = this.#range.target;
     let left = bytesMin;
@@ -152,7 +159,7 @@ export class HiddenKeys {
       for (const file of left > 0 ? wantedOf(tier, gap, time, floor) : []) {
         if (Math.min(file.maxTimestamp, time.asOf) > gap.floor) continue;
         const { start, end } = intersectIntervals(gap, keyInterval(file.lower, file.upper));
-        const { bytes } = tables.get(file)?.extentOf(start, end) ?? file;
+        const bytes = tables.get(file)?.extentOf(start, end).bytes ?? (isInside(file, gap) ? file.bytes : 0);
         left -= bytes * (1 + (ROW_BYTES * file.rows) / file.bytes);
         if (left <= 0) break;
       }

@@ -177,7 +177,7 @@ export class ShardScan {
     const key = isDue && this.#range.pruning === undefined ? this.nextKey() : undefined;
     if (key === undefined) return false;
     this.#olderBytes = 0;
-    const gap = this.#hidden().clearedFrom(key, rules, this.#leg.floor, this.#shownBytes + into.bytes);
+    const gap = this.#hidden().clearedFrom(key, rules, this.#leg, this.#shownBytes + into.bytes);
     if (gap !== undefined) this.#enter(gap, gap.floor);
     return gap !== undefined;
   }

@@ -28,7 +28,7 @@ import type { Family } from '../catalog/family.ts';
 import type { TimeMode } from '../options.ts';
 import { overlapping } from '../overlapping.ts';
 import { Pace } from '../pace.ts';
-import { overlaps } from '../read/file-bounds.ts';
+import { isInside, overlaps } from '../read/file-bounds.ts';
 import { expiredFloor } from '../read/read-time.ts';
 import type { ViewSource } from '../read/reader.ts';
 import { latestTime, nowOf } from '../read/time-of-read.ts';
@@ -273,9 +273,4 @@ function spanning(one: KeyInterval, other: KeyInterval): KeyInterval {
 
 function isSmall({ file }: Part): boolean {
   return file.bytes <= SMALL_BYTES_MAX;
-}
-
-function isInside({ lower, upper }: FileEntry, { start, end }: KeyInterval): boolean {
-  if (compareBytes(start, lower) > 0) return false;
-  return end === undefined || (upper !== undefined && compareBytes(upper, end) <= 0);
 }
