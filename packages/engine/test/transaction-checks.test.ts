@@ -71,6 +71,22 @@ it.each<[string, (other: Store) => Promise<unknown>]>([
   expect((await store.stats()).objects.bytesGot - bytesBefore).toBeLessThan((ROWS * 100) / 8);
 });
 
+it('the last of many keys that were read does not stand after a range delete over it', async () => {
+  const { store, other } = await newScene();
+  const work = async (tx: Transaction): Promise<void> => {
+    await tx.getMany(
+      Array.from({ length: ROWS }, (_, row) => keyOf(row)),
+      { family },
+    );
+    await other.write([
+      { type: 'deleteRange', family, start: 'a', end: 'b' },
+      { type: 'deleteRange', family, start: keyOf(ROWS - 1), end: 'z' },
+    ]);
+    tx.put('k', 'v');
+  };
+  expect(await codeOf(() => store.transact(work, { attempts: 1 }))).toBe('CLORTHO_CONFLICT');
+});
+
 describe('a range that was read', () => {
   it.each<[string, FamilyOptions, (other: Store) => Promise<unknown>]>([
     ['a commit', {}, (other) => writeAround(other, 0)],

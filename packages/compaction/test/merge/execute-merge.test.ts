@@ -294,7 +294,7 @@ describe('executeMerge', () => {
       let round: Promise<void> | undefined;
       const open: MergeIo['open'] = ({ id }) => ({
         read: async (offset, length) => {
-          round ??= setImmediate().then(() => {
+          round ??= setImmediate().finally(() => {
             round = undefined;
             rounds += 1;
           });
