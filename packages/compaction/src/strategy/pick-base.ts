@@ -36,7 +36,7 @@ import { TakenKeys } from './taken-keys.ts';
 const LIGHT_FRACTION = 0.3;
 /** A delete counts for so much of an operand: only scans go through many, and only the first of a process. */
 const DELETE_WEIGHT = 1 / 8;
-/** So do they through rows that a range delete or a row filter has ended. All may be alive, though, and then base gets smaller files. */
+/** A row that a range delete or a row filter may have ended counts for less: it may be alive, and then base only gets smaller files. */
 const ROW_WEIGHT = 1 / 32;
 
 /** Returns the merge into base that is due, if any: where delta is largest in proportion to what lies below. */
@@ -80,7 +80,7 @@ function isOneLightPart(
   return above + below <= options.partBytesMax && above < options.baseFraction * below;
 }
 
-/** Returns for how many operands all that reads may have to go through in runs counts; nothing does that is straight from a commit. */
+/** Returns how much reads may have to go through in runs, in operands. What is straight from a commit does not count. */
 function unresolvedIn(runs: readonly Run[], { isFiltered }: KvOptions): number {
   const merged = runs.flatMap(({ level, files }) => (level === 0 ? [] : files));
   const mayBeDead = isFiltered || merged.some(({ rangeDeletes }) => rangeDeletes > 0);
@@ -108,12 +108,11 @@ export function pickBaseAtRest(
   const counts = (file: CompactionFile): boolean =>
     mergedDeletes(file) > 0 || file.maxTimestamp <= state.horizon;
   const current = overlappingCurrent(state, runs);
-  const parts = freeParts(state, runs, current, options, { counts, upper: Number.POSITIVE_INFINITY }).filter(
-    (part) => {
-      const below = bytesOf(part.current);
-      return part.deltaBytes >= options.restFraction * below && part.deltaBytes + below <= bytesMax;
-    },
-  );
+  const freeing = { counts, upper: Number.POSITIVE_INFINITY };
+  const parts = freeParts(state, runs, current, options, freeing).filter((part) => {
+    const below = bytesOf(part.current);
+    return part.deltaBytes >= options.restFraction * below && part.deltaBytes + below <= bytesMax;
+  });
   const [part] = parts.sort((left, right) => weightOf(right) - weightOf(left));
   if (part === undefined) return undefined;
   const reason = `nobody writes: ${Math.round(part.deltaBytes)} bytes of delta over ${bytesOf(part.current)} of current`;

@@ -87,8 +87,8 @@ export class HiddenKeys {
   }
 
   /**
-   * Returns the keys of the scan from one on, to which a leg has come after `shownBytes` of rows, if a range delete over that key
-   * leaves out enough for a jump, after which all its inputs read ahead anew. Where a range was cleared and filled again no key is hidden, but all that it had before are.
+   * Returns a gap that begins at a key, to which a leg has come after `shownBytes` of rows: where a range was cleared and filled again, no key
+   * is hidden, but all old versions are. It must leave out enough to pay for all inputs of the leg, which read ahead anew after a jump.
    */
   clearedFrom(
     key: Uint8Array,
