@@ -114,6 +114,13 @@ it('merges compute a statistic as it was declared, whatever becomes of the decla
   await store.close();
 });
 
+it.each(['minMax', 'bloom'])('a %s without a column is refused', async (type) => {
+  const statistics = [{ type, name: 'none', column: null }] as never;
+  expect(await codeOf(() => open('memory:', { families: { default: { statistics } } }))).toBe(
+    'CLORTHO_INVALID',
+  );
+});
+
 it('the bounds of shards that `stats` tells are copies', async () => {
   const store = await open('memory:', { ...quiet, shards: ['g'] });
   await store.put('h', 'there');

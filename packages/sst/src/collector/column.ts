@@ -33,6 +33,7 @@ const WIDTHS: Readonly<Record<NumberType, number>> = {
 /** Returns a function that reads the column. Throws `CLORTHO_INVALID` if it is not one. */
 export function numberReader(column: Column): (row: RowPosition) => number | undefined {
   if (typeof column === 'function') return (row) => (row.kind === DELETE ? undefined : column(row));
+  checkColumn(column);
   const { type, offset } = column;
   const width = WIDTHS[type] as number | undefined;
   if (width === undefined) throw new ClorthoError('CLORTHO_INVALID', `unknown column type: type=${type}`);
@@ -53,6 +54,7 @@ export function bytesReader(column: BytesColumn): (row: RowPosition) => string |
       return value === undefined ? undefined : elementText(value);
     };
   }
+  checkColumn(column);
   const { offset, length } = column;
   checkPlace(offset, length);
   return (row) => {
@@ -66,6 +68,14 @@ export function bytesReader(column: BytesColumn): (row: RowPosition) => string |
 export function elementText(value: Uint8Array | string): string {
   if (typeof value === 'string') return Buffer.from(value, 'utf8').toString('latin1');
   return Buffer.from(value.buffer, value.byteOffset, value.length).toString('latin1');
+}
+
+function checkColumn(column: unknown): void {
+  if (typeof column !== 'object' || column === null)
+    throw new ClorthoError(
+      'CLORTHO_INVALID',
+      `a column is a place in the value, or a function: found=${String(column)}`,
+    );
 }
 
 function checkPlace(offset: number, length: number): void {
