@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { encodeUtf8 } from '@clortho/base';
 import type { RowFilter } from '@clortho/compaction';
+import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type FamilyOptions, type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, messageOf, rowsOf, text, versionsOf } from './support/answers.ts';
@@ -297,6 +298,25 @@ describe('what a row filter has let go of keys that ascend', () => {
     expect(await rowsIn(store)).toBe(3000 + 1);
     await store.close();
   });
+});
+
+it('many small rows that a filter has ended do not stay in delta while writes go on', async () => {
+  const filter = { name: 'none', version: 1, keep: () => false };
+  const clock = virtualClock(); // It stands still: nobody has rested.
+  await using store = await openWith(
+    newBackends(),
+    { filter },
+    { clock, compaction: 'auto', tuning: { threads: 0, deltaRuns: 1 } },
+  );
+  for (const timestamp of [1, 2, 3]) {
+    const keys = Array.from({ length: 140_000 }, (_, row) => `${timestamp}/${row}`);
+    await store.write(
+      keys.map((key) => ({ type: 'put', family: 'f', key, value: '' })),
+      { timestamp },
+    );
+  }
+  const rowsInDelta = async (): Promise<number> => (await store.stats()).totals.delta.rows;
+  await expect.poll(rowsInDelta, { timeout: 20_000 }).toBeLessThan(300_000);
 });
 
 describe('a row filter that reads the store', () => {

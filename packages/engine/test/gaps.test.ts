@@ -262,6 +262,31 @@ describe.each([false, true])('the blocks that a scan asks for, reverse=%s', (rev
     expect(await asked({ asOf: times[3] })).toBeLessThan(1.5 * once);
   });
 
+  it('are few under a range delete over many small files, of which none is open', async () => {
+    const tuning = { threads: 0, blockBytes: 1024, fileBytes: 1024 };
+    const options = { ...newBackends(), compaction: 'manual', tuning } as const;
+    await using writer = await newStore(options);
+    await writer.write([deleteRange(500, ROWS - 510)]);
+    await using store = await open('memory:', options);
+    expect(await rowsOf(store.scan({ reverse }))).toHaveLength(510);
+    const { totals, objects } = await store.stats();
+    expect(objects.gets).toBeLessThan(totals.current.files / 2);
+  });
+
+  it('are not sought anew in many runs to leave out a little of one', async () => {
+    const askedAfter = async (cleared: readonly ReturnType<typeof deleteRange>[]): Promise<number> => {
+      await using store = await newStore({ cacheBytes: 0, tuning: { threads: 0, blockBytes: 1024 } });
+      await store.write([...cleared, ...puts(0, ROWS)]);
+      for (let run = 0; run < 20; run += 1)
+        await store.write(puts(0, 1000).filter((_, place) => place % 500 === run));
+      const { misses: before } = (await store.stats()).blockCache;
+      await rowsOf(store.scan({ reverse, limit: 1000 }));
+      return (await store.stats()).blockCache.misses - before;
+    };
+    // A jump would ask for fewer blocks, and from far away take longer: every run reads ahead from one block on again.
+    expect(await askedAfter([deleteRange(0, 900)])).toBe(await askedAfter([]));
+  });
+
   it('are few of files that have expired', async () => {
     let now = START;
     const clock = { ...systemClock, now: () => now };

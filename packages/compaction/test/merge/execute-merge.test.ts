@@ -263,7 +263,7 @@ describe('executeMerge', () => {
   });
 
   it('does not hold the rows of files that it opens early for their range deletes', async () => {
-    const [files, fileBytes] = [200, 512 * 1024];
+    const [files, fileBytes] = [60, 2 * 1024 * 1024];
     const store = partitioned(files, fileBytes, 1);
     let [read, written, most] = [0, 0, 0];
     const io: MergeIo = {
@@ -281,7 +281,8 @@ describe('executeMerge', () => {
     };
     const { rowsWritten } = await executeMerge({ plan: planOf(store), targetFileBytes: fileBytes }, io);
     expect(rowsWritten).toBe(files);
-    expect(most).toBeLessThan((files * fileBytes) / 4);
+    // 12 MiB ahead, 8 for range deletes, and the files that are being read and written.
+    expect(most).toBeLessThan(20 * 1024 * 1024 + 4 * fileBytes);
   });
 
   it.each([0, 1])(
@@ -308,6 +309,13 @@ describe('executeMerge', () => {
       expect(rounds).toBeLessThan(files / 10);
     },
   );
+
+  it('fails once where all files that it has asked for ahead do', async () => {
+    const store = partitioned(10, 100, 0);
+    const open: MergeIo['open'] = ({ id }) => ({ read: () => Promise.reject(new Error(id)) });
+    await expect(executeMerge({ plan: planOf(store) }, { ...store.io, open })).rejects.toThrow('file-000001');
+    await setImmediate(); // A rejection that nobody handles fails the run.
+  });
 
   it('gives different salts to its outputs, the same ones every time', async () => {
     const bytesOf = async (salt: number): Promise<Uint8Array[]> => {

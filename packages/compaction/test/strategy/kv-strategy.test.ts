@@ -298,6 +298,11 @@ describe('deletes', () => {
       expect(planned({ rangeDeletes: 10 }, 600 * MINUTE)).toEqual([]);
     });
 
+    it('do not wait while nobody writes', () => {
+      const trims = delta({ id: 'd1', run: 1000, level: 1, rangeDeletes: 10 });
+      expect(ids(plan(stateOf([trims, large], { restMicros: MINUTE })))).toEqual(['c1', 'd1']);
+    });
+
     it('do not wait where they, or the rows beside them, burden readers', () => {
       expect(planned({ rangeDeletes: 25_000 }, 1)).toEqual(['c1', 'd1']);
       expect(planned({ rows: 3_200_000 }, 1)).toEqual(['c1', 'd1']);
