@@ -9,11 +9,12 @@
  * Invariants:
  * - A read at or above every commit of the shard never looks at History.
  * - A file is opened only if its key range and its times allow the key, and read only if its filter does.
+ * - Operands are followed no further than to a range delete, once those are at hand: the first load below an operand brings them.
  * - No load begins with a block whose keys are all above the key.
  * - Nothing is loaded for a row that is known, once the files that are newer have been passed.
  * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
  */
-import { EMPTY_BYTES, equalSlices, type Hash64, hashBytes, partitionPoint } from '@clortho/base';
+import { allEnded, EMPTY_BYTES, equalSlices, type Hash64, hashBytes, partitionPoint } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
@@ -25,7 +26,7 @@ import { holdsKey, isFromLower } from './file-bounds.ts';
 import { byLastEnd } from './history-order.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownRow, KnownRows } from './known-rows.ts';
-import { rangeDeletesOf } from './range-deletes.ts';
+import { deletedUpTo, loadRangeDeletes, rangeDeletesOf } from './range-deletes.ts';
 import { expiredFloor, isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
 import { valueOfWords } from './value-of.ts';
 
@@ -75,8 +76,9 @@ export class Lookup {
   #key: Uint8Array = EMPTY_BYTES;
   /** What began later does not matter. */
   #latest = 0;
-  /** Nor does what began by then, and has expired. */
+  /** Nor does what began by then, and has expired or lies beneath a range delete. */
   #floor = NO_FLOOR;
+  #hasAskedRangeDeletes = false;
   /** A later version began then: what ended later still does not matter. */
   #endedBy: number = NEVER;
   #tier: readonly FileEntry[] = NO_FILES;
@@ -138,6 +140,7 @@ export class Lookup {
     this.#target = target;
     this.#latest = Math.min(target.time.asOf, writtenUpTo);
     this.#floor = expiredFloor(target.family, target.time);
+    this.#hasAskedRangeDeletes = false;
     this.#endedBy = NEVER;
     this.#key = key;
     this.#tier = target.files.delta;
@@ -188,19 +191,14 @@ export class Lookup {
   }
 
   /** Loads what the last step was blocked on. Where it `isAlone` to want a block, it may take no more of it than its own rows. */
-  async load(isAlone: boolean, signal?: AbortSignal): Promise<void> {
-    if (this.#opening !== undefined) {
-      const opening = this.#open().tables.open(this.#opening, signal);
-      this.#openAhead(signal);
-      this.#seekAhead(signal);
-      this.#opened = await opening;
-    } else if (this.#cursor !== undefined) {
-      const cursor = this.#cursor;
-      const loading =
-        this.#early?.join(cursor, signal) ?? (isAlone ? cursor.loadKey(signal) : cursor.load(signal));
-      this.#seekAhead(signal);
-      this.#arrive(await loading);
-    }
+  load(isAlone: boolean, signal?: AbortSignal): Promise<void> {
+    const loading = this.#loadFile(isAlone, signal);
+    if (this.#group.length === 0 || this.#hasAskedRangeDeletes) return loading;
+    const { tables, files } = this.#open();
+    return allEnded([
+      loading,
+      loadRangeDeletes(tables, files.delta, signal).then(() => this.#askRangeDeletes()),
+    ]);
   }
 
   /** As {@link load}, at once, if the last step was blocked on a block that is at hand. Tells whether it was. */
@@ -245,6 +243,30 @@ export class Lookup {
   #open(): LookupTarget {
     if (this.#target === undefined) throw new TypeError('a lookup is started before it steps');
     return this.#target;
+  }
+
+  async #loadFile(isAlone: boolean, signal: AbortSignal | undefined): Promise<void> {
+    if (this.#opening !== undefined) {
+      const opening = this.#open().tables.open(this.#opening, signal);
+      this.#openAhead(signal);
+      this.#seekAhead(signal);
+      this.#opened = await opening;
+    } else if (this.#cursor !== undefined) {
+      const cursor = this.#cursor;
+      const loading =
+        this.#early?.join(cursor, signal) ?? (isAlone ? cursor.loadKey(signal) : cursor.load(signal));
+      this.#seekAhead(signal);
+      this.#arrive(await loading);
+    }
+  }
+
+  /** Raises the floor to the newest range delete over the key, if memory can tell. */
+  #askRangeDeletes(): void {
+    const { tables, files, time } = this.#open();
+    const deleted = deletedUpTo(tables, files.delta, this.#key, time.asOf);
+    if (deleted === NEVER) return;
+    this.#hasAskedRangeDeletes = true;
+    this.#floor = Math.max(this.#floor, deleted - 1);
   }
 
   /** Takes the step that a load of a block has come to, if there was one. */
@@ -314,8 +336,8 @@ export class Lookup {
   }
 
   #isSettled(): boolean {
-    const { length, kinds } = this.#group;
-    return length > 0 && kinds[length - 1] !== MERGE;
+    const { length, kinds, timestamps } = this.#group;
+    return length > 0 && (kinds[length - 1] !== MERGE || (timestamps[length - 1] as number) <= this.#floor);
   }
 
   #readVersions(cursor: SstCursor): Step {
@@ -328,6 +350,8 @@ export class Lookup {
       this.#group.push(cursor);
       const folded = cursor.kind === MERGE && folds.valueAt(family, this.#key, this.#hash, cursor.timestamp);
       if (folded) this.#group.settle(folded);
+      else if (cursor.kind === MERGE && !this.#hasAskedRangeDeletes && this.#group.length === 1)
+        this.#askRangeDeletes();
       if (this.#isSettled()) break;
     }
     if (step === BLOCKED && !cursor.awaitsAbove(this.#key)) {

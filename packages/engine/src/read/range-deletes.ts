@@ -71,11 +71,16 @@ export function rangeDeletesOf(
   return noted(delta, all);
 }
 
-/** Returns the timestamp of the newest range delete over a key, or `NO_RANGE_DELETE`; `NEVER` if memory cannot tell. */
-export function deletedUpTo(tables: Tables, delta: readonly FileEntry[], key: Uint8Array): number {
+/** Returns the timestamp of the newest range delete over a key up to `asOf`, or `NO_RANGE_DELETE`; `NEVER` if memory cannot tell. */
+export function deletedUpTo(
+  tables: Tables,
+  delta: readonly FileEntry[],
+  key: Uint8Array,
+  asOf: number = NEVER,
+): number {
   const rangeDeletes = rangeDeletesOf(tables, delta);
   if (rangeDeletes === BLOCKED) return NEVER;
-  return rangeDeletes?.newestAt(rangeDeletes.locate(key, 0, key.length), NEVER) ?? NO_RANGE_DELETE;
+  return rangeDeletes?.newestAt(rangeDeletes.locate(key, 0, key.length), asOf) ?? NO_RANGE_DELETE;
 }
 
 /** As {@link rangeDeletesOf}, doing what that is blocked on: once, for all who ask meanwhile. `signal` ends the wait, not the work. */
