@@ -25,6 +25,7 @@ export {
 export { loadOperator, type OperatorReference } from './operator/load-operator.ts';
 export { type MergeOperator, mergeValues } from './operator/merge-operator.ts';
 export type { CompactionFile, Tier } from './strategy/compaction-file.ts';
+export { wereDeletesInVain } from './strategy/freeing.ts';
 export {
   type HistoryWindow,
   type HistoryWindows,

@@ -4,6 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   type FamilyOptions,
   type MinMax,
+  NOT_RESIDENT,
   type OpenOptions,
   type Operation,
   open,
@@ -51,6 +52,38 @@ async function timesOf(
   for await (const { timestamp } of entries) if (times.push(timestamp) === most) break;
   return times;
 }
+
+describe('operands beneath a range delete', () => {
+  const VALUE_BYTES = 64 * 1024;
+  const CLEAR: Operation = { type: 'deleteRange', start: 'k', end: 'l' };
+  const add = (seed: number): Operation => ({ type: 'merge', key: 'k', value: noise(seed, VALUE_BYTES) });
+  const before = numbers(100).map((seed) => [add(seed)]);
+
+  it.each([
+    ['in a commit of its own', [[CLEAR], [add(0)], [add(1)]], 2],
+    ['in the commit of an operand', [[CLEAR, add(0)], [add(1)], [add(2)]], 3],
+    ['as the last', [[CLEAR]], 0],
+  ])('are not followed: %s', async (_, after, operands) => {
+    const { newReader } = await written({ merge: 'append' }, [...before, ...after]);
+    const { store, bytes } = await newReader();
+    expect((await store.get('k'))?.length ?? 0).toBe(operands * VALUE_BYTES);
+    expect(bytes()).toBeLessThan(20 * VALUE_BYTES);
+    expect(store.peek('k')).not.toBe(NOT_RESIDENT);
+    expect(await store.get('k', { asOf: 100_000 })).toHaveLength(100 * VALUE_BYTES);
+  });
+
+  it('are not followed within a file', async () => {
+    const tuning = { deltaRuns: 1, baseBytes: 1e9, runsMax: 1000 };
+    const commits = [...before, [CLEAR]];
+    const { options, newReader } = await written({ merge: 'append' }, commits, { tuning });
+    await using merging = await open('memory:', { ...options, compaction: 'auto' });
+    const filesOf = async () => (await merging.stats()).shards[0]?.families[0]?.delta.files;
+    await expect.poll(filesOf, { timeout: 20_000 }).toBe(1);
+    const { store, bytes } = await newReader();
+    expect(await store.get('k')).toBeUndefined();
+    expect(bytes()).toBeLessThan(20 * VALUE_BYTES);
+  });
+});
 
 describe('beside large values', () => {
   const neighbours = () =>

@@ -13,6 +13,7 @@
 import { compareBytes, EMPTY_BYTES } from '@clortho/base';
 import type { KeyRange } from '../versions/clip-range-deletes.ts';
 import type { CompactionFile } from './compaction-file.ts';
+import { Freed, type Freeing } from './freeing.ts';
 import { commonSpan, type Span, spanOf } from './key-span.ts';
 import { compareBounds, compareUppers } from './overlap.ts';
 import { bytesOf, type Run } from './runs.ts';
@@ -23,24 +24,11 @@ export interface BasePart {
   readonly range: KeyRange | undefined;
   readonly delta: readonly CompactionFile[];
   readonly current: readonly CompactionFile[];
-  /** What the part takes of the files of delta, by estimate, and what their deletes free in Current. */
+  /** What the part takes of the files of delta, by estimate, and what they count for beyond that (`freeing.ts`). */
   readonly deltaBytes: number;
+  /** See `MergePlan.freedBytes`. */
+  readonly freedBytes?: number | undefined;
 }
-
-/** Which deletes count for what they free. */
-export interface Freeing {
-  readonly counts: (file: CompactionFile) => boolean;
-  /** Until when they have waited; infinite where they need not. */
-  readonly upper: number;
-}
-
-/** Which part of Current that a range delete may reach it is taken to delete. */
-const RANGE_DELETE_FRACTION = 0.01;
-/**
- * That is a guess, and wrong for a queue between other keys, which would be written again for every fifty times that it is trimmed. So it counts
- * no further than for what range deletes and the rows beside them cost readers in delta, and for so much more the longer they have waited.
- */
-const GUESSED_BYTES = { perRangeDelete: 4096, perRow: 32, perMicro: (32 * 1024) / 1e6 };
 
 const EVERYTHING: KeyRange = { lower: EMPTY_BYTES, upper: undefined };
 
@@ -61,7 +49,7 @@ export function baseParts(
     delta: [] as CompactionFile[],
     current: [] as CompactionFile[],
     deltaBytes: 0,
-    guessedBytes: 0,
+    freed: new Freed(freeing),
     onRuler: spanOf(ruler, range),
     inCurrent: spanOf(below, range),
   }));
@@ -80,33 +68,25 @@ export function baseParts(
       const share = whole === 0 ? 1 : sumOf(rulerBytes, commonSpan(onRuler, part.onRuler)) / whole;
       part.delta.push(file);
       part.deltaBytes += file.bytes * share;
-      if (!freeing.counts(file)) continue;
-      const rows = sumOf(currentRows, reach);
-      const bytesPerRow = sumOf(currentBytes, reach) / Math.max(1, rows);
-      const coveredRows = sumOf(currentRows, commonSpan(covered, reach));
-      const freedBy = (deleted: number): number =>
-        bytesPerRow * Math.min(rows, Math.max(deleted * share, coveredRows));
-      const counted = freedBy(file.deletes);
-      part.deltaBytes += counted;
-      part.guessedBytes += freedBy(file.deletes + file.rangeDeletes * rows * RANGE_DELETE_FRACTION) - counted;
+      part.freed.add(file, {
+        share,
+        rows: sumOf(currentRows, reach),
+        bytes: sumOf(currentBytes, reach),
+        coveredRows: sumOf(currentRows, commonSpan(covered, reach)),
+      });
     }
   }
   for (const file of current)
     for (const part of parts.slice(...spanOf(ranges, file))) part.current.push(file);
-  for (const part of parts)
-    part.deltaBytes += Math.min(part.guessedBytes, guessedBytesMax(part.delta, freeing));
-  return parts.filter((part) => part.delta.length > 0);
-}
-
-/** Returns for how much the range deletes of files count at most; see {@link GUESSED_BYTES}. */
-function guessedBytesMax(delta: readonly CompactionFile[], { counts, upper }: Freeing): number {
-  let [bytes, waited] = [0, 0];
-  for (const file of delta) {
-    if (file.rangeDeletes === 0 || !counts(file)) continue;
-    bytes += GUESSED_BYTES.perRangeDelete * file.rangeDeletes + GUESSED_BYTES.perRow * file.rows;
-    waited = Math.max(waited, upper - file.minTimestamp);
-  }
-  return bytes + GUESSED_BYTES.perMicro * waited;
+  return parts
+    .filter((part) => part.delta.length > 0)
+    .map(({ range, delta: above, current: inside, deltaBytes, freed }) => ({
+      range,
+      delta: above,
+      current: inside,
+      deltaBytes: deltaBytes + freed.bytes,
+      freedBytes: freed.expectedBytes,
+    }));
 }
 
 /** Returns the positions, of those in reach, that a range delete covers whole: it is known of one that is alone in its file. */

@@ -11,8 +11,9 @@
  *   are fences.
  * - Ranges of merges that run side by side are disjoint; an input may then be shared, each takes its part of it.
  */
-import { type BasePart, baseParts, type Freeing } from './base-parts.ts';
+import { type BasePart, baseParts } from './base-parts.ts';
 import type { CompactionFile } from './compaction-file.ts';
+import type { Freeing } from './freeing.ts';
 import { coverOf } from './key-span.ts';
 import type { KvOptions } from './options.ts';
 import { pickDelta } from './pick-delta.ts';
@@ -53,7 +54,8 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   const hasDeletes = runs.some(({ files }) => files.some((file) => mergedDeletes(file) > 0));
   if (runs.length === 0 || (!areTooMany && isSmall && !hasDeletes)) return undefined;
   const current = overlappingCurrent(state, runs);
-  if (!areTooMany && !hasDeletes && isOneLightPart(runs, current, options)) return undefined;
+  if (!areTooMany && !hasDeletes && !options.isFiltered && isOneLightPart(runs, current, options))
+    return undefined;
   const parts = freeParts(state, runs, current, options);
   const bytes = parts.reduce((sum, { deltaBytes }) => sum + deltaBytes, 0);
   if (!areTooMany && isSmall && bytes < options.baseBytesMin) return undefined;
@@ -164,9 +166,13 @@ function freeParts(
   state: CompactionState,
   runs: readonly Run[],
   current: readonly CompactionFile[],
-  { partBytesMax }: KvOptions,
-  freeing: Freeing = { counts: (file) => mergedDeletes(file) > 0, upper: state.upper },
+  { partBytesMax, isFiltered }: KvOptions,
+  { counts, upper }: Pick<Freeing, 'counts' | 'upper'> = {
+    counts: (file) => mergedDeletes(file) > 0,
+    upper: state.upper,
+  },
 ): BasePart[] {
+  const freeing = { counts, upper, isFiltered, areDoubted: state.wereDeletesInVain === true };
   const written = new TakenKeys((state.intoBase ?? []).map((job) => job.range));
   return baseParts(runs, current, partBytesMax, freeing).filter(
     ({ range, delta, current: inside }) =>
@@ -186,7 +192,7 @@ export function planBase(
   part: Omit<BasePart, 'deltaBytes'>,
   reason: string,
 ): MergePlan {
-  const { range, delta, current } = part;
+  const { range, delta, current, freedBytes } = part;
   const inputs = [...delta, ...current];
   const isInput = new Set(inputs);
   const run = delta.length === 0 ? 0 : greatest(delta, 'run');
@@ -202,6 +208,7 @@ export function planBase(
     archivedUpTo: archivedUpTo(state, options),
     forgetUpTo: options.forgetTimestamps ? forgettable(state, run) : undefined,
     range,
+    freedBytes,
     fences: filesOf(state, 'current')
       .filter((file) => !isInput.has(file) && (range === undefined || rangesOverlap(file, range)))
       .map((file) => file.lower),

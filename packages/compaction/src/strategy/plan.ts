@@ -27,6 +27,8 @@ export interface CompactionState {
   readonly restMicros?: number | undefined;
   /** Running merges and moves into base. */
   readonly intoBase?: readonly RunningBaseMerge[] | undefined;
+  /** What `wereDeletesInVain` said last of a merge: if so, deletes count for little until they have waited. Not by default. */
+  readonly wereDeletesInVain?: boolean | undefined;
 }
 
 /** A merge or move into base under way: its inputs are left alone, but for other merges into base of other keys. */
@@ -71,6 +73,8 @@ export interface MergePlan {
    * so that the files of Current stay disjoint. Ascending; none by default.
    */
   readonly fences?: readonly Uint8Array[] | undefined;
+  /** Into base: how much of Current its deletes are expected to free. Nothing by default. */
+  readonly freedBytes?: number | undefined;
   /** One sentence for logs and inspection. */
   readonly reason: string;
 }

@@ -9,6 +9,7 @@ import {
   kvStrategy,
   manualStrategy,
   type Plan,
+  wereDeletesInVain,
 } from '../../src/index.ts';
 import { current, delta, history, stateOf } from './files.ts';
 
@@ -284,6 +285,40 @@ describe('deletes', () => {
     expect(ids(plan(stateOf([many, base])))).toEqual(['c1', 'd1']);
   });
 
+  describe('that were in vain in the last merge', () => {
+    const large = current({ id: 'c1', bytes: 100e6, rows: 10_000 });
+    const planned = (facts: Partial<CompactionFile>, upper = 1, wereDeletesInVain = true): string[] => {
+      const queue = delta({ id: 'd1', run: upper, minTimestamp: 0, level: 1, ...facts });
+      return ids(plan(stateOf([queue, large], { upper, wereDeletesInVain })));
+    };
+
+    it('count for small rows', () => {
+      expect(planned({ deletes: 5000 }, 1, false)).toEqual(['c1', 'd1']);
+      expect(planned({ deletes: 380_000 })).toEqual([]);
+      expect(planned({ deletes: 400_000 })).toEqual(['c1', 'd1']);
+    });
+
+    it('count in full once they have waited', () => {
+      expect(planned({ deletes: 5000 }, 20 * 60e6)).toEqual([]);
+      expect(planned({ deletes: 5000 }, 30 * 60e6)).toEqual(['c1', 'd1']);
+      expect(planned({ deletes: 4000 }, 600 * 60e6)).toEqual([]);
+    });
+
+    it('are no reason to doubt what a range delete is known to cover', () => {
+      expect(planned({ rows: 0, rangeDeletes: 1 })).toEqual(['c1', 'd1']);
+    });
+
+    it.each([
+      [5000, 99e6, true],
+      [5000, 80e6, false],
+      [2000, 99e6, undefined],
+    ])('a merge of %i deletes that leaves %i bytes says %s', (deletes, bytes, said) => {
+      const merge = manualStrategy()(stateOf([delta({ id: 'd1', run: 1, level: 1, deletes }), large]));
+      const outputs = [current({ id: 'c2', bytes }), history({ id: 'h1', bytes: 20e6, ends: [1, 1] })];
+      expect(merge.kind === 'merge' && wereDeletesInVain(merge, 100e6, outputs)).toBe(said);
+    });
+  });
+
   describe('of ranges that may free nothing of a large base', () => {
     const large = current({ id: 'c1', bytes: 200e6, rows: 1e6 });
     const MINUTE = 60e6;
@@ -520,6 +555,21 @@ describe.each([
   it('do not have much more than themselves rewritten', () => {
     expect(planned(enough, 1, current({ id: 'large', bytes: 1e6, rows: 0 })).kind).toBe('nothing');
   });
+});
+
+it('rows that a filter may have ended count as those of Current do, up to 128 bytes', () => {
+  const planned = (rows: number, rowsBelow: number, isFiltered = true): Plan['kind'] => {
+    const below = current({ id: 'c1', bytes: 100e6, rows: rowsBelow });
+    return kvStrategy({ isFiltered })(
+      stateOf([delta({ id: 'd1', run: 5, level: 1, bytes: 1e6, rows }), below]),
+    ).kind;
+  };
+  expect([planned(380_000, 1e4), planned(400_000, 1e4), planned(9e6, 1e4, false)]).toEqual([
+    'nothing',
+    'merge',
+    'nothing',
+  ]);
+  expect([planned(4.9e6, 1e7), planned(5.1e6, 1e7)]).toEqual(['nothing', 'merge']);
 });
 
 it('many rows in a few bytes go into base if a range delete or a row filter may have ended them', () => {

@@ -25,6 +25,7 @@ import {
   type Replacement,
   replacementOf,
   type Work,
+  wereDeletesInVain,
 } from '@clortho/compaction';
 import {
   allFiles,
@@ -72,6 +73,8 @@ export interface JobContext {
 export interface JobResult {
   /** Its inputs were merged in a range of keys only. */
   readonly isPartial: boolean;
+  /** Its deletes have freed much less than they were counted for; `undefined` if it cannot tell. */
+  readonly wereDeletesInVain: boolean | undefined;
   readonly bytesRead: number;
   readonly bytesWritten: number;
   readonly rowsRead: number;
@@ -179,6 +182,7 @@ export async function runMerge(
     await succession.complete(committed, signal);
     return {
       isPartial: plan.range !== undefined,
+      wereDeletesInVain: wereDeletesInVain(plan, bytesRead, committed),
       bytesRead,
       bytesWritten: result.bytesWritten,
       rowsRead: result.rowsRead,

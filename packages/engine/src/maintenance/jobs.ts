@@ -93,6 +93,8 @@ export class Jobs {
   readonly #pool: ReturnType<typeof compactionPool> | undefined;
   readonly #pins: KnownPins;
   readonly #jobs = new Set<Job>();
+  /** The places in which the last merge that could tell has found deletes in vain. */
+  readonly #deletedInVain = new Set<string>();
   #counts: JobCounts = NO_COUNTS;
   /** Resumes who waits for a {@link change}. */
   #waiting: (() => void)[] = [];
@@ -181,6 +183,7 @@ export class Jobs {
     const facts = {
       now: look.now(),
       restMicros,
+      wereDeletesInVain: this.#deletedInVain.has(placeKey(place)),
       ...judged(state, place.family, files, []),
       ...underWay([...running, ...look.leftAlone(state)]),
     };
@@ -255,6 +258,9 @@ export class Jobs {
         return (await changeFiles(this.#job, state, family, work)) ? work.kind : undefined;
       });
       this.#counts = countJob(this.#counts, result);
+      const wereInVain = typeof result === 'object' ? result.wereDeletesInVain : undefined;
+      if (wereInVain === true) this.#deletedInVain.add(placeKey(place));
+      if (wereInVain === false) this.#deletedInVain.delete(placeKey(place));
       this.#listener.onResult(place, work, result === undefined, this.#clock.monotonic() - beganMs);
     } catch (error) {
       onFailure(work, error);
