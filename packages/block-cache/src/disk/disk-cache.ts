@@ -62,6 +62,8 @@ export interface DiskCacheStats {
 export interface GetOptions {
   /** The caller goes on to {@link DiskCache.read} unless all is cached: then the pages count as hits and misses there, and not here as well. */
   readonly willRead?: boolean | undefined;
+  /** The caller is about to replace the object: what is cached of the range makes room before all other pages, unless it is read again. */
+  readonly isLast?: boolean | undefined;
   /** Returns memory of so many bytes for the answer, for callers that use theirs again. It is called once at most, and not where every page is missed. */
   readonly allocate?: ((bytes: number) => Uint8Array) | undefined;
   /** Ends the wait behind other reads of the disk, with `CLORTHO_ABORTED`. */
@@ -244,6 +246,7 @@ function diskCache({
       const keys = keysOf(object, offset, length);
       const answer = new Answer(offset, length, pageBytes, options?.allocate);
       const found = await Promise.all(keys.map((key) => lookUp(key, answer, options?.signal)));
+      if (options?.isLast === true) for (const key of keys) store.spend(key);
       const isWhole = !found.includes(false);
       if (isWhole || options?.willRead !== true) count(found);
       return isWhole ? answer.bytes : undefined;

@@ -11,6 +11,8 @@
  * passes by, and writes nothing. The page where one long read of a scan ends and the next one begins was missed once: a read that
  * goes on from the last one of the page, forwards or backwards, does not count, the first time.
  *
+ * A page that was read for the last time goes before the hand moves: what a merge writes takes the place of what it has read, not of itself.
+ *
  * Warming takes free ways, and then those whose pages this process has not written or asked for in ten minutes, the longest idle first.
  *
  * The tag of a new page chooses among ways that are as good, and where the hand begins. Processes take no locks: from way 0 on, they would choose the same ones in step.
@@ -38,6 +40,8 @@ export interface PageSet {
   readonly tags: Uint32Array;
   /** Hits by way since the hand passed it, saturating. */
   readonly uses: Uint8Array;
+  /** By way: the tag that it had when its page was read for the last time, as far as the reader knew; else 0. */
+  readonly spent: Uint32Array;
   /** By way: until which second of the monotonic clock warming leaves the page alone. */
   readonly wantedUntil: Uint32Array;
   readonly clock: Clock;
@@ -70,6 +74,7 @@ export function pageSet(ways: number, clock: Clock = systemClock): PageSet {
   return {
     tags: new Uint32Array(ways),
     uses: new Uint8Array(ways),
+    spent: new Uint32Array(ways),
     wantedUntil: new Uint32Array(ways),
     clock,
     dead: new Uint32Array(ways),
@@ -103,6 +108,12 @@ export function refreshTags(set: PageSet, tags: Uint32Array, since: number): voi
 export function countUse(set: PageSet, way: number): void {
   want(set, way);
   if ((set.uses[way] as number) < USES_MAX) set.uses[way] = (set.uses[way] as number) + 1;
+}
+
+/** Has the page with this tag go first, if it is there, until it is wanted again. */
+export function spendPage(set: PageSet, tag: number): void {
+  const way = set.tags.indexOf(tag);
+  if (way >= 0) set.spent[way] = tag;
 }
 
 /** Forgets that a way holds this tag, until the tags are read again. */
@@ -199,7 +210,8 @@ export function failWay(set: PageSet, way: number, tag: number, isBad = true): v
   if (isBad) set.uses[way] = USES_MAX;
 }
 
-function want({ wantedUntil, clock }: PageSet, way: number): void {
+function want({ wantedUntil, spent, clock }: PageSet, way: number): void {
+  spent[way] = 0;
   wantedUntil[way] = clock.monotonic() / 1000 + WANTED_SECONDS;
 }
 
@@ -224,6 +236,8 @@ function take(set: PageSet, way: number): TakenWay {
 
 // Every round takes a use from every way, so the first page without any turns up in as many rounds as uses can count.
 function findVictim(set: PageSet, tag: number): number | undefined {
+  const spent = set.tags.findIndex((held, way) => held !== 0 && held === set.spent[way]);
+  if (spent >= 0) return spent;
   const ways = set.tags.length;
   for (let steps = ways * (USES_MAX + 1); steps > 0; steps -= 1) {
     const way = set.hand ?? tag % ways;

@@ -26,7 +26,6 @@ import {
   type ShardState,
   segmentKey,
 } from '@clortho/manifest';
-import type { ObjectEntry } from '@clortho/object-store';
 import { checkSoleClaim } from '../catalog/claim.ts';
 import { overlapping } from '../overlapping.ts';
 import type { Held, HeldReader } from '../snapshot/held.ts';
@@ -65,6 +64,9 @@ const PINS_AT_ONCE = 8;
 
 /** How often a pass looks whether everything is still held. */
 const HELD_LOOKS_MAX = 40;
+
+/** So many objects are deleted in one call, while the listing waits: a pass holds no more of them, and one that is given up has freed something. */
+const DELETED_AT_ONCE = 8000;
 
 /** Above every id. */
 const LAST = '~';
@@ -243,25 +245,25 @@ export class GarbageCollector {
     signal: AbortSignal | undefined,
   ): Promise<Omit<GcResult, 'sessions'> & Pick<Collected, 'oldestWaiting'>> {
     const { objects } = this.#context.manifest;
-    const doomed: ObjectEntry[] = [];
-    let objectsWaiting = 0;
+    const doomed: string[] = [];
+    let [objectsDeleted, bytesDeleted, objectsWaiting] = [0, 0, 0];
     let oldestWaiting = LAST;
     for (const prefix of ['sst/', 'checkpoint/', 'pin/']) {
-      for await (const object of objects.list(prefix, { signal })) {
-        const { key } = object;
+      for await (const { key, bytes } of objects.list(prefix, { signal })) {
         const id = idOf(key);
         if (live.has(key)) continue;
-        if (id < floor) doomed.push(object);
-        else {
+        if (id >= floor) {
           objectsWaiting += 1;
           if (id < oldestWaiting) oldestWaiting = id;
+          continue;
         }
+        objectsDeleted += 1;
+        bytesDeleted += bytes;
+        if (doomed.push(key) === DELETED_AT_ONCE) await objects.delete(doomed.splice(0), { signal });
       }
     }
-    const keys = doomed.map(({ key }) => key);
-    if (keys.length > 0) await objects.delete(keys, { signal });
-    const bytesDeleted = doomed.reduce((sum, { bytes }) => sum + bytes, 0);
-    return { objectsDeleted: doomed.length, bytesDeleted, objectsWaiting, oldestWaiting };
+    if (doomed.length > 0) await objects.delete(doomed, { signal });
+    return { objectsDeleted, bytesDeleted, objectsWaiting, oldestWaiting };
   }
 }
 

@@ -129,11 +129,11 @@ export async function runMerge(
     open: (file) => ({
       read: async (offset, length, until) => {
         await spend(length, until ?? signal);
-        const { bytes, isNear } = await context.tables.readOnce(file, offset, length, until ?? signal);
+        const { bytes, nearBytes } = await context.tables.readOnce(file, offset, length, until ?? signal);
         bytesRead += bytes.length;
         // A merged run that was left to this machine's disk for want of readers must not leave base cold, too.
         const isLocalRun = context.tables.isLocal && file.tier === 'delta' && file.level > 0;
-        if (isNear || isLocalRun) bytesNear += bytes.length;
+        bytesNear += isLocalRun ? bytes.length : nearBytes;
         return bytes;
       },
     }),

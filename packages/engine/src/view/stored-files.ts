@@ -63,8 +63,8 @@ export interface Extent {
 /** What was read for a merge. */
 export interface MergeRead {
   readonly bytes: Uint8Array;
-  /** It was in memory or on disk. */
-  readonly isNear: boolean;
+  /** How many of them were in memory or on disk. */
+  readonly nearBytes: number;
   /** The bytes belong to somebody else, who will read them again. */
   readonly isShared: boolean;
 }
@@ -78,6 +78,10 @@ const BULK_LANE = 'bulk';
 const SETTLE_MS_MAX = 10_000;
 /** Half of the connections to S3 that readers have by default. */
 const BUSY_READS = 32;
+/** So many forgotten files are removed from disk at a time: readers wait behind each. */
+const REMOVERS_MAX = 4;
+/** So many wait for that; others stay until they are pushed out. */
+const FORGOTTEN_MAX = 16_384;
 
 /** See the module. */
 export class StoredFiles {
@@ -91,6 +95,9 @@ export class StoredFiles {
   readonly #leaving = new Set<string>();
   /** Of those that may be damaged there: the next process is not to find them. */
   readonly #removals = new Set<Promise<void>>();
+  /** Files that wait to be removed from disk, the next one last: what a merge has just dropped is more likely there than old history. */
+  readonly #forgotten: StoredFile[] = [];
+  #removers = 0;
   readonly #close = new AbortController();
   readonly #spare = new SpareMemory();
   #reads = 0;
@@ -190,12 +197,17 @@ export class StoredFiles {
   /** Returns exactly `length` bytes that nobody will ask for again. */
   async readOnce(file: StoredFile, offset: number, length: number, signal?: AbortSignal): Promise<MergeRead> {
     if (file.content !== undefined)
-      return { bytes: file.content.subarray(offset, offset + length), isNear: true, isShared: true };
-    const found = await this.#diskFor(file)?.get(this.#cached(file), offset, length, { signal });
-    if (found !== undefined) return { bytes: found, isNear: true, isShared: true };
+      return { bytes: file.content.subarray(offset, offset + length), nearBytes: length, isShared: true };
+    const found = await this.#diskFor(file)?.get(this.#cached(file), offset, length, {
+      signal,
+      isLast: true,
+    });
+    if (found !== undefined) return { bytes: found, nearBytes: length, isShared: true };
+    // One request for all of it costs less than one for each gap.
+    const nearBytes = length - (await this.missing(file, { offset, bytes: length }, signal));
     return {
       bytes: await this.#get(file.id, offset, length, signal, { lane: MERGE_LANE }),
-      isNear: false,
+      nearBytes,
       isShared: false,
     };
   }
@@ -229,12 +241,16 @@ export class StoredFiles {
 
   /** Removes files from disk that no view will ask for again. */
   forget(files: Iterable<StoredFile>): void {
-    for (const file of files) {
-      this.#toldGone.delete(file.id);
-      this.#toldShort.delete(file.id);
-      this.#damaged.delete(file.id);
-      this.#remove(file).catch(ignoreClosed);
+    const forgotten = this.#forgotten;
+    for (const { id, bytes, content } of files) {
+      this.#toldGone.delete(id);
+      this.#toldShort.delete(id);
+      this.#damaged.delete(id);
+      if (content === undefined && this.#context.disk !== undefined) forgotten.push({ id, bytes });
     }
+    forgotten.splice(0, forgotten.length - FORGOTTEN_MAX);
+    for (let idle = REMOVERS_MAX - this.#removers; idle > 0 && forgotten.length > 0; idle -= 1)
+      this.#removeForgotten().catch(ignoreClosed);
   }
 
   /**
@@ -271,6 +287,20 @@ export class StoredFiles {
 
   #diskFor({ id }: StoredFile): DiskCache | undefined {
     return this.#leaving.has(id) ? undefined : this.#context.disk;
+  }
+
+  async #removeForgotten(): Promise<void> {
+    this.#removers += 1;
+    try {
+      for (let file = this.#forgotten.pop(); file !== undefined; file = this.#forgotten.pop()) {
+        // A disk that is not read keeps nobody waiting, so the event loop would not turn.
+        const stats = this.diskStats;
+        if (stats?.state === 'off' || stats?.fileBytes === 0) this.#forgotten.length = 0;
+        await this.#remove(file);
+      }
+    } finally {
+      this.#removers -= 1;
+    }
   }
 
   async #remove(file: StoredFile, part?: Extent): Promise<void> {

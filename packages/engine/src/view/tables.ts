@@ -193,9 +193,9 @@ export class Tables implements Shareholder {
   ): Promise<Omit<MergeRead, 'isShared'>> {
     const { files, clock } = this.#context;
     const copy = this.#find(file)?.copy(offset, length, clock);
-    if (copy !== undefined) return { bytes: await copy, isNear: true };
-    const { bytes, isNear, isShared } = await files.readOnce(file, offset, length, signal);
-    return { bytes: isShared ? await copyInTurns([bytes], clock) : bytes, isNear };
+    if (copy !== undefined) return { bytes: await copy, nearBytes: length };
+    const { bytes, nearBytes, isShared } = await files.readOnce(file, offset, length, signal);
+    return { bytes: isShared ? await copyInTurns([bytes], clock) : bytes, nearBytes };
   }
 
   /** Tells, once, of a file that is gone although it is live or pinned. */
