@@ -146,6 +146,30 @@ describe('a cache on disk', () => {
     await cold.close();
   });
 
+  it('gets what a merge writes if most pages of what it reads were there, though no read found all of its own', async () => {
+    const scene = await newScene('compacted');
+    await using store = await scene.open({ cacheBytes: 0 });
+    for (let row = 0; row < ROWS; row += 50) if (row < 1000 || row > 1700) await expectRow(store, row);
+    await store.write([0, ROWS - 1].map((row) => ({ type: 'put', key: keyOf(row), value: valueOf(row) })));
+    await store.compact();
+    scene.gets.length = 0;
+    await expectAllRows(store);
+    expect(scene.gets).toEqual([]);
+  });
+
+  it('keeps a store that just fits when all of it is merged', async () => {
+    const scene = await newScene('compacted');
+    const diskCache = { directory: scene.directory, bytesMax: 4 * MIB };
+    await using store = await scene.open({ cacheBytes: 0, tableBytes: 0, diskCache });
+    for (let pass = 0; pass < 2; pass += 1) await expectAllRows(store);
+    await store.write([0, ROWS - 1].map((row) => ({ type: 'put', key: keyOf(row), value: valueOf(row) })));
+    await store.compact();
+    await expect.poll(async () => (await store.stats()).diskCache?.queuedBytes).toBe(0);
+    scene.gets.length = 0;
+    await expectAllRows(store);
+    expect(scene.gets).toEqual([]);
+  });
+
   it('serves handles of several stores that share its directory', async () => {
     const scene = await newScene('compacted');
     const other = await newScene('empty');

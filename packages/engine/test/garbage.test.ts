@@ -39,6 +39,19 @@ describe('gc', () => {
     expect(text(await store.get('key'))).toBe('9');
   });
 
+  it('deletes much garbage in parts, while it lists it', async () => {
+    const [clock, backends, parts] = [virtualClock(), newBackends(), [] as number[]];
+    const objects: ObjectStore = {
+      ...hookedObjects(backends.objects, () => undefined),
+      delete: (keys) => backends.objects.delete(keys).then(() => void parts.push(keys.length)),
+    };
+    await using store = await open('memory:', { ...quiet, ...backends, objects, clock });
+    for (let ms = 1; ms <= 9000; ms += 1) await objects.put(objectKey(idAtTime(ms)), Uint8Array.of(1, 2));
+    expect(await store.gc()).toMatchObject({ objectsDeleted: 9000, bytesDeleted: 18_000 });
+    expect(parts).toEqual([8000, 1000]);
+    expect(await objectKeys(objects, 'sst/')).toEqual([]);
+  });
+
   it('deletes what compaction replaced, after one pass of grace, and keeps what is live', async () => {
     const clock = virtualClock();
     const backends = newBackends();

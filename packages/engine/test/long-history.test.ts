@@ -97,6 +97,44 @@ it('lists of large values what it lists of small ones, wherever its pages end, a
   await fc.assert(property, { numRuns: 50 });
 });
 
+it('lists up to any time the newest values, and those that were alive from the horizon on', async () => {
+  const kinds = fc.array(fc.constantFrom<Kind>('put', 'put', 'put', 'merge', 'del', 'deleteRange'), {
+    minLength: 10,
+    maxLength: 60,
+    size: 'max',
+  });
+  const time = fc.nat(120).map((half) => (STEP / 2) * half);
+  const ends = fc.array(time, { minLength: 8, maxLength: 8 });
+  const property = fc.asyncProperty(
+    kinds,
+    fc.integer({ min: 1, max: 9 }),
+    fc.nat(60),
+    time,
+    ends,
+    async (all, versions, merged, cut, asked) => {
+      await using plain = await storeOf({ merge: 'append' }, all, merged, 0, SMALL);
+      await using kept = await storeOf(
+        { merge: 'append', retention: { versions, keepMs: 1e9 } },
+        all,
+        merged,
+        cut,
+        SMALL,
+      );
+      const horizon = Math.min(cut, STEP * all.length);
+      const whole = await listOf(plain, {}, SMALL);
+      const newest = whole.filter(([, value]) => value !== 'del').slice(0, versions);
+      const expected = whole.filter((entry, at) =>
+        entry[1] === 'del'
+          ? entry[0] > horizon
+          : newest.includes(entry) || (whole[at - 1]?.[0] ?? 1e9) > horizon,
+      );
+      for (const to of [1e9, ...asked])
+        expect(await listOf(kept, { to }, SMALL)).toEqual(expected.filter(([at]) => at < to));
+    },
+  );
+  await fc.assert(property, { numRuns: 60 });
+});
+
 it.each<[string, HistoryOptions, number]>([
   ['its newest version', {}, 200],
   ['one moment', { from: 100, to: 101 }, 100],

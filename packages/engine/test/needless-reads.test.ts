@@ -1,5 +1,6 @@
 /** Reads of a few rows take no more requests, bytes or round trips for what else the store has. */
 import { abortable } from '@clortho/base';
+import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   type FamilyOptions,
@@ -9,6 +10,7 @@ import {
   type Operation,
   open,
   type Prune,
+  type ValueSet,
 } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
@@ -44,6 +46,15 @@ async function written(family: FamilyOptions, batches: readonly Operation[][], m
   return { options, backends, writer, newReader };
 }
 
+/** Has the runs of a store merged with each other, as far as `options` want that. */
+async function inOneRun(options: OpenOptions): Promise<void> {
+  // Too little time passes for a merge at rest.
+  const clock = virtualClock();
+  await using store = await open('memory:', { ...options, compaction: 'auto', clock });
+  await clock.advance(100);
+  await expect.poll(async () => (await store.stats()).totals.delta.runs, { timeout: 20_000 }).toBe(1);
+}
+
 async function timesOf(
   entries: AsyncIterable<{ readonly timestamp: number }>,
   most = 1e9,
@@ -76,9 +87,7 @@ describe('operands beneath a range delete', () => {
     const tuning = { deltaRuns: 1, baseBytes: 1e9, runsMax: 1000 };
     const commits = [...before, [CLEAR]];
     const { options, newReader } = await written({ merge: 'append' }, commits, { tuning });
-    await using merging = await open('memory:', { ...options, compaction: 'auto' });
-    const filesOf = async () => (await merging.stats()).shards[0]?.families[0]?.delta.files;
-    await expect.poll(filesOf, { timeout: 20_000 }).toBe(1);
+    await inOneRun(options);
     const { store, bytes } = await newReader();
     expect(await store.get('k')).toBeUndefined();
     expect(bytes()).toBeLessThan(20 * VALUE_BYTES);
@@ -183,11 +192,81 @@ describe('a history in many files', () => {
     expect(sumOf(rounds)).toBe(before);
   });
 
+  describe('where the newest three versions are kept', () => {
+    const VALUE_BYTES = 100_000;
+    const archived = async () => {
+      const scene = await written({ retention: { versions: 3, keepMs: 1e9 } }, versions(200, VALUE_BYTES));
+      await scene.writer.compact();
+      return scene;
+    };
+
+    it('reads few of those after its end', async () => {
+      const { store, bytes } = await (await archived()).newReader();
+      expect(await timesOf(store.history('k', { to: 2500 }))).toEqual([2000, 1000]);
+      expect(bytes()).toBeLessThan(40 * VALUE_BYTES);
+    });
+
+    it('reads few of those that are truncated', async () => {
+      const { writer, newReader } = await archived();
+      await writer.truncateHistory(200_000);
+      const { store, bytes } = await newReader();
+      expect(await timesOf(store.history('k'))).toEqual([200_000, 199_000, 198_000]);
+      expect(bytes()).toBeLessThan(40 * VALUE_BYTES);
+    });
+  });
+
   it('reads few large versions for its first entry', async () => {
     const { store, bytes } = await (await written({}, versions(16, MIB))).newReader();
     await timesOf(store.history('k'), 1);
     expect(bytes()).toBeLessThan(6 * MIB);
   });
+});
+
+describe('a pruned scan', () => {
+  it('of files whose statistics are too large for the manifest asks no block of them, and opens many together', async () => {
+    const [FILES, ROWS] = [64, 300];
+    const statistics = [
+      { type: 'bloom', name: 'id', column: { type: 'bytes', offset: 0, length: 7 } },
+    ] as const;
+    const put = (row: number): Operation => ({ type: 'put', key: keyOf(row), value: keyOf(row) });
+    const commits = numbers(FILES).map((file) => numbers(ROWS).map((row) => put(file * ROWS + row)));
+    const { newReader } = await written({ ...LOG, statistics }, commits, { tuning: { blockBytes: 256 } });
+    const { store, rounds } = await newReader();
+    const wanted = keyOf(40 * ROWS);
+    const mayMatch = vi.fn<Prune['mayMatch']>(
+      ({ id }) => (id as ValueSet | undefined)?.mayContain(wanted) !== false,
+    );
+    const where: Prune['where'] = ({ value }) => text(value) === wanted;
+    expect(await rowsOf(store.scan({ prune: { mayMatch, where } }))).toHaveLength(1);
+    expect(mayMatch.mock.calls.length).toBeLessThan(6 * FILES);
+    expect(rounds.length).toBeLessThan(FILES / 3);
+  });
+
+  it.each([0, 3])(
+    'backwards leaps over the old versions of a key, of which the newest %i do not match',
+    async (others) => {
+      const [COMMITS, VALUE_BYTES] = [200, 50_000];
+      const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
+      const commits = numbers(COMMITS).map((commit): Operation[] => [
+        { type: 'put', key: 'a', value: noise(commit, VALUE_BYTES).fill(0, 0, 1) },
+        {
+          type: 'put',
+          key: 'k',
+          value: noise(commit, VALUE_BYTES).fill(commit < COMMITS - others ? 1 : 0, 0, 1),
+        },
+      ]);
+      const tuning = { deltaRuns: 1, baseBytes: 1e9, runsMax: 1000, runsHard: 1000 };
+      const { options, newReader } = await written({ statistics }, commits, { tuning });
+      await inOneRun(options);
+      const { store, bytes } = await newReader();
+      const prune: Prune = {
+        mayMatch: ({ first }) => first === undefined || (first as MinMax).max > 0,
+        where: ({ value }) => value[0] === 1,
+      };
+      expect(await rowsOf(store.scan({ reverse: true, prune }))).toHaveLength(others === 0 ? 1 : 0);
+      expect(bytes()).toBeLessThan((COMMITS * VALUE_BYTES) / 4);
+    },
+  );
 });
 
 describe('in many small shards', () => {

@@ -1,4 +1,5 @@
 /** Pruned scans: what they skip, and that skipping never changes an answer. */
+import { systemClock } from '@clortho/base';
 import { minMax } from '@clortho/sst';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -11,13 +12,16 @@ import {
   type Statistics,
 } from '../src/index.ts';
 import { codeOf, text } from './support/answers.ts';
+import { countTurns } from './support/turns.ts';
 
 const statistics = [{ type: 'minMax', name: 'first', column: { type: 'uint8', offset: 0 } }] as const;
+/** No value is so long: the manifest has nothing of it, so files are asked once more when they are open. */
+const untold = { type: 'minMax', name: 'far', column: { type: 'uint8', offset: 10_000 } } as const;
 const options: OpenOptions = {
   time: 'external',
   compaction: 'manual',
   tuning: { threads: 0, blockBytes: 64, fileBytes: 300, historyBucketMs: 1 },
-  families: { default: { statistics }, folded: { statistics, merge: 'append' } },
+  families: { default: { statistics }, folded: { statistics: [...statistics, untold], merge: 'append' } },
 };
 
 /** Rows whose first byte lies within `[low, high]`. */
@@ -55,6 +59,36 @@ describe('a pruned scan', () => {
     expect(found).toHaveLength(1);
     expect(chunks.size).toBeLessThan(50);
     await store.close();
+  });
+
+  it('lets the event loop turn while it skips the blocks of many small files', async () => {
+    let asked = 0;
+    // Every question takes a tenth of a millisecond.
+    const clock = { ...systemClock, monotonic: () => asked / 10 };
+    await using store = await open('memory:', {
+      ...options,
+      clock,
+      tuning: { threads: 0, blockBytes: 64, fileBytes: 8000 },
+    });
+    const valueOf = (row: number): Uint8Array => new Uint8Array(100).fill(200 * (row % 2));
+    await store.write(
+      Array.from({ length: 2000 }, (_, row) => ({ type: 'put', key: `${1e4 + row}`, value: valueOf(row) })),
+      { timestamp: 1 },
+    );
+    await store.compact();
+    await collect(store.scan());
+    const { mayMatch, where } = between(100, 100);
+    const counter = countTurns();
+    const inTurn = new Map<number, number>();
+    const counting = (known: Statistics): boolean => {
+      asked += 1;
+      inTurn.set(counter.turns, (inTurn.get(counter.turns) ?? 0) + 1);
+      return mayMatch(known);
+    };
+    expect(await collect(store.scan({ prune: { mayMatch: counting, where } }))).toEqual([]);
+    counter.stop();
+    expect(asked).toBeGreaterThan(2000);
+    expect(Math.max(...inTurn.values())).toBeLessThan(100);
   });
 
   it('skips files and blocks that cannot match, and says so', async () => {

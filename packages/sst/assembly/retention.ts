@@ -14,7 +14,7 @@ let versions: i64 = 0;
 let pins: usize = 0;
 let pinCount: usize = 0;
 
-/** Takes the rules of a merge that has begun. Returns where so many pins go, as doubles. */
+/** Takes the rules of a merge that has begun. Returns where so many pins go, as doubles in ascending order. */
 export function beginRetention(from: f64, newestFrom: f64, lifetime: f64, listed: f64, count: usize): usize {
   horizon = integerOf(from);
   newestHorizon = min(integerOf(newestFrom), NUMBER_MAX - 1);
@@ -44,11 +44,13 @@ export function staysNewest(start: i64): bool {
 export function isReadable(start: i64, end: i64): bool {
   const until = min(end, start + ttl);
   if (until > horizon) return start < until;
-  for (let pin: usize = 0; pin < pinCount; pin += 1) {
-    const time = load<f64>(pins + 8 * pin);
-    if (time >= <f64>start && time < <f64>until) return true;
+  let low: usize = 0;
+  for (let high = pinCount; low < high; ) {
+    const middle = (low + high) >> 1;
+    if (load<f64>(pins + 8 * middle) < <f64>start) low = middle + 1;
+    else high = middle;
   }
-  return false;
+  return low < pinCount && load<f64>(pins + 8 * low) < <f64>until;
 }
 
 /** Rounds down. Infinities become numbers beyond all timestamps, and beyond all distances between them. */

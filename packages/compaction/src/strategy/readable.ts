@@ -7,11 +7,19 @@
  * keeps too many rather than too few.
  */
 
+import { partitionPoint } from '@clortho/base';
+
+/** More pins than this are searched. */
+const FEW_PINS = 8;
+
+/** Many pins, in ascending order. */
+const sortedPins = new WeakMap<readonly number[], readonly number[]>();
+
 /** The times at which reads are still answered. Serialisable. */
 export interface Readable {
   /** Every time from here on; `-Infinity` for all times. */
   readonly horizon: number;
-  /** Single times below the horizon (others are harmless), in any order. */
+  /** Single times below the horizon (others are harmless), in any order. They must not change. */
   readonly pins: readonly number[];
   /** So many of the newest versions of a key are kept for histories, whatever their times. None by default. */
   readonly versions?: number | undefined;
@@ -40,6 +48,18 @@ export const ALL_TIMES: Readable = { horizon: Number.NEGATIVE_INFINITY, pins: []
 export function isReadable(readable: Readable, start: number, end: number): boolean {
   if (start >= end) return false;
   if (end > readable.horizon) return true;
-  for (const pin of readable.pins) if (pin >= start && pin < end) return true;
+  const { pins } = readable;
+  if (pins.length > FEW_PINS) return firstFrom(pins, start) < end;
+  for (const pin of pins) if (pin >= start && pin < end) return true;
   return false;
+}
+
+/** Returns the least pin at or above a time: there may be thousands, and a merge asks for every version. */
+function firstFrom(pins: readonly number[], start: number): number {
+  let sorted = sortedPins.get(pins);
+  if (sorted === undefined) {
+    sorted = pins.toSorted((left, right) => left - right);
+    sortedPins.set(pins, sorted);
+  }
+  return sorted[partitionPoint(sorted, (pin) => pin < start)] ?? Number.POSITIVE_INFINITY;
 }

@@ -101,7 +101,7 @@ const cases: fc.Arbitrary<Case> = fc.record({
   }),
   versions: fc.constantFrom(0, 0, 0, 1, 2, 3),
   horizon: fc.oneof(fc.constantFrom(Number.NEGATIVE_INFINITY, NEVER - 1), times),
-  pins: fc.array(times, { maxLength: 3 }),
+  pins: fc.oneof(fc.array(times, { maxLength: 3 }), fc.array(times, { minLength: 9, maxLength: 12 })),
   bounds: fc.tuple(keys, keys).map((pair) => pair.toSorted(compareBytes) as [Uint8Array, Uint8Array]),
   isClipped: fc.boolean(),
   isUniform: fc.boolean(),

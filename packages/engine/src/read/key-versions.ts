@@ -91,6 +91,13 @@ export class KeyVersions {
     return this.step;
   }
 
+  /** Moves on to the first version below a timestamp, which is no higher than that of this one. */
+  skipTo(below: number): Step {
+    this.#below = below;
+    this.#merged.seek(this.#key, below - 1);
+    return this.step;
+  }
+
   /** Completes a move that was blocked: returns ROW or END. */
   async load(signal: AbortSignal | undefined): Promise<Step> {
     while (this.step === BLOCKED) {

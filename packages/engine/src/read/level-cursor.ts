@@ -2,7 +2,8 @@
  * One cursor over the files of a lane, which are disjoint and in key order: opens a file when it is reached.
  *
  * Invariants:
- * - At most one file is under the cursor. A file is opened only when a move comes to it, or to the one before once a whole one was passed.
+ * - At most one file is under the cursor. A file is opened only when a move comes to it, or to the one before once a whole one was passed; ever more
+ *   of them while none of their blocks is read.
  * - Reading ahead goes on from file to file, by as many blocks as were passed.
  */
 import { compareBytes, type KeyInterval } from '@clortho/base';
@@ -40,6 +41,9 @@ export function leaveFile(cursor: SstCursor, counts: BlockCounts): void {
   cursor.release();
 }
 
+/** So many files are opened ahead at most, beside the next one. */
+const UNREAD_FILES_MAX = 15;
+
 type Move = (cursor: SstCursor) => Step;
 
 const first: Move = (cursor) => cursor.seekFirst();
@@ -63,6 +67,8 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   #filesLeft = 0;
   #blocksPassed = 0;
   #isResuming = false;
+  /** About how many files it has lately moved on from without a block. */
+  #filesUnread = 0;
   /** What it was told to {@link expect} before it came into a file. */
   #rowsExpected = 0;
 
@@ -161,8 +167,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   }
 
   async load(signal?: AbortSignal): Promise<Step> {
-    const next = this.#filesLeft > 1 ? this.#files[this.#index + (this.#forward ? 1 : -1)] : undefined;
-    if (next !== undefined) this.#tables.openAhead(next, signal, this.#cursors.needsAll(next));
+    if (this.#filesLeft > 1) this.#openAhead(signal);
     if (this.#cursor !== undefined) {
       if (this.#rowsExpected > 0) this.expect(this.#rowsExpected, signal);
       return this.#arrive(await this.#toldOfReadAhead(this.#cursor).load(signal));
@@ -202,6 +207,13 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     this.#cursor = undefined;
   }
 
+  #openAhead(signal: AbortSignal | undefined): void {
+    for (let ahead = 1; ahead <= 1 + this.#filesUnread; ahead += 1) {
+      const file = this.#files[this.#index + (this.#forward ? ahead : -ahead)];
+      if (file !== undefined) this.#tables.openAhead(file, signal, this.#cursors.needsAll(file));
+    }
+  }
+
   #toldOfReadAhead(cursor: SstCursor): SstCursor {
     cursor.limitReadAhead(this.#readAheadBytesMax, this.#readAheadWithin);
     if (this.#isResuming) cursor.resumeReadAhead(this.#blocksPassed);
@@ -235,7 +247,10 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     let step = reached;
     while (step === END) {
       this.#filesLeft += 1;
-      this.resumeReadAhead(this.#blocksPassed + (this.#cursor as SstCursor).blocksRead);
+      const { blocksRead } = this.#cursor as SstCursor;
+      this.#filesUnread =
+        blocksRead > 0 ? this.#filesUnread >> 1 : Math.min(UNREAD_FILES_MAX, this.#filesUnread + 1);
+      this.resumeReadAhead(this.#blocksPassed + blocksRead);
       step = this.#forward ? this.#open(this.#index + 1, first) : this.#open(this.#index - 1, last);
       if (this.#cursor === undefined) return step;
     }

@@ -56,11 +56,14 @@ export class Pruning {
     return true;
   }
 
-  /** Returns how a cursor skips the blocks of a file. */
+  /** Returns how a cursor skips the blocks of a file: all of them, if statistics that are too large for the manifest rule it out. */
   optionsOf(sst: Sst, file: FileEntry): SstCursorOptions {
+    const isAsked = !hasOperands(file);
+    const isUntold = this.#collectors.some(({ name }) => file.statistics[name] === undefined);
+    const isRuledOut = isAsked && isUntold && (this.#mayMatch(sst.statistics) as unknown) === false;
     return {
-      mayMatch: hasOperands(file) ? undefined : this.#mayMatch,
-      skips: this.#inGaps(sst, file),
+      mayMatch: isAsked && !isRuledOut ? this.#mayMatch : undefined,
+      skips: isRuledOut ? () => true : this.#inGaps(sst, file),
       onSkip: file.tier === 'delta' ? this.#noting(sst, file) : undefined,
     };
   }

@@ -66,7 +66,7 @@ export function* readHistory(
       yield loadRangeDeletes(tables, files.delta, signal);
       rangeDeletes = rangeDeletesOf(tables, files.delta);
     }
-    for (const page of pagesOf(stored, family.rulesWith(rangeDeletes), read, signal))
+    for (const page of pagesOf(stored, family.rulesWith(rangeDeletes), read, span.to, signal))
       yield Array.isArray(page) ? page.filter(({ timestamp }) => timestamp < span.to) : page;
   } finally {
     stored.close();
@@ -110,19 +110,28 @@ function filesWith(
   );
 }
 
-/** Yields what is to be listed, from the version that `stored` is at. */
+/** Yields what is to be listed, from the version that `stored` is at. What lies at `listedTo` or above is read only while it is counted. */
 function* pagesOf(
   stored: KeyVersions,
   rules: VersionRules,
   span: HistorySpan,
+  listedTo: number,
   signal: AbortSignal | undefined,
 ): HistoryPages {
   const { from, horizon } = span;
   const group = new VersionGroup();
+  // What was alive at the horizon is told by the versions up to it.
+  const skippedTo = Math.max(listedTo, horizon + 1);
   let { to, versions } = span;
   let bytes = 0;
   let pageVersions = PAGE_GROWTH;
-  for (let step: Step = ROW; ; step = stored.next()) {
+  /** With how many versions the last page is counted next. */
+  let countedAt = 0;
+  const lastPage = (): Page =>
+    span.versions === 0
+      ? historyOf(group, from, to, rules, horizon)
+      : historyWithNewest(group, versions, rules, horizon).filter(({ timestamp }) => timestamp < to);
+  for (let step: Step = ROW; ; step = group.begun ? stored.next() : stored.skipTo(to)) {
     if (step === BLOCKED) step = yield* unblocked(stored, signal);
     if (step !== ROW) break;
     const { row } = stored;
@@ -131,22 +140,31 @@ function* pagesOf(
     bytes += row.valueEnd - row.valueStart;
     const { timestamp, kind } = row;
     if (kind === MERGE) continue;
-    if (timestamp < oldestOf(span)) break;
+    if (timestamp < from && group.length >= countedAt) {
+      if (versions <= 0 || putsIn(lastPage()) >= versions) break;
+      countedAt = 2 * group.length;
+    }
     if (timestamp < from || (bytes < PAGE_BYTES && group.length < pageVersions)) continue;
     const page = historyOf(group, timestamp + 1, to, rules, horizon).filter(
       (entry) => entry.timestamp > timestamp,
     );
-    versions -= page.filter((entry) => entry.kind === 'put').length;
+    versions -= putsIn(page);
     yield page;
     to = timestamp + 1;
     bytes = 0;
     pageVersions = Math.min(PAGE_GROWTH * pageVersions, PAGE_VERSIONS);
     group.begin(row);
     group.push(row);
+    if (versions <= 0 && timestamp >= skippedTo) {
+      to = skippedTo;
+      group.clear();
+    }
   }
-  yield span.versions === 0
-    ? historyOf(group, from, to, rules, horizon)
-    : historyWithNewest(group, versions, rules, horizon).filter(({ timestamp }) => timestamp < to);
+  if (group.begun) yield lastPage();
+}
+
+function putsIn(page: Page): number {
+  return page.filter(({ kind }) => kind === 'put').length;
 }
 
 /** Returns the timestamp below which one version is needed at most, beside operands. */

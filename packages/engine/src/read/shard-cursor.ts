@@ -118,7 +118,7 @@ export class ShardRange implements FileCursors {
     if (needed === undefined && options === undefined) return cursorWithin(sst, file);
     // Without bounds it would pass over all that is needless or does not match, far beyond them.
     const { start: lower, end: upper } = this.interval;
-    return cursorWithin(sst, file, { ...options, lower, upper, needed });
+    return cursorWithin(sst, file, { ...options, lower, upper, needed, turn: this.turn });
   }
 
   /** Tells whether the scan may need any block of a file. */

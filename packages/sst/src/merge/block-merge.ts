@@ -71,7 +71,7 @@ export class BlockMerge {
     this.#functions.beginRangeDeletes(deletesAt, deletes?.timestampCount ?? 0, deletes?.boundCount ?? 0);
     workshop.look();
     deletes?.writeTo(workshop.bytes.buffer, deletesAt);
-    new Float64Array(workshop.bytes.buffer, pinsAt, pins.length).set(pins);
+    new Float64Array(workshop.bytes.buffer, pinsAt, pins.length).set(Float64Array.from(pins).sort());
     new Float64Array(workshop.bytes.buffer, windowsAt, windows.length).set(windows);
   }
 

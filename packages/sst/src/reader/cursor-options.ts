@@ -1,6 +1,7 @@
 /** The options of a cursor over one file. */
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { MayMatch } from '../collector/collector.ts';
+import type { Turn } from '../cursor/merging-cursor.ts';
 
 /** The times of the rows that a reader needs; each bound is none by default. */
 export interface NeededTimes {
@@ -20,6 +21,8 @@ export interface SstCursorOptions {
   readonly skips?: ((ordinal: number) => boolean) | undefined;
   /** Is told the ordinal of every block that a move passes over, by one of these or by `asOf`. */
   readonly onSkip?: ((ordinal: number) => void) | undefined;
+  /** Is asked after each of those blocks: if others are to run, the move is BLOCKED. Without it, one is after 256, which does not count across moves or files. */
+  readonly turn?: Turn | undefined;
   /**
    * Moves that miss the cache read about this many bytes of consecutive blocks at once and leave the cache as it
    * is: for scans and merges of whole files. Default 0: through the cache, one block per read, or as `readAheadBytesMax` of

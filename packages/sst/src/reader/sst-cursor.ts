@@ -45,6 +45,8 @@ const BEFORE = 3;
 const SKIPPED_BLOCKS_MAX = 256;
 /** Of those that are needless by their times, one counts for so little: no function of the caller's is asked. */
 const NEEDLESS_SHARE = 1 / 32;
+/** Of the blocks with the newest versions of a key, so many are asked for one to leap back to. */
+const REFUSED_BLOCKS_MAX = 16;
 type Wish = typeof FIRST | typeof LAST | typeof LOWER_BOUND | typeof BEFORE;
 
 /** Walks the rows of one file; see {@link BlockCursor} for the moves. */
@@ -71,6 +73,7 @@ export class SstCursor implements BlockCursor {
   readonly #mayMatch: MayMatch | undefined;
   readonly #skips: SstCursorOptions['skips'];
   readonly #onSkip: SstCursorOptions['onSkip'];
+  readonly #turn: SstCursorOptions['turn'];
   readonly #ahead: ReadAhead;
   #aheadWithin: KeyInterval | undefined;
   readonly #memory: WorkMemory | undefined;
@@ -124,6 +127,7 @@ export class SstCursor implements BlockCursor {
     this.#mayMatch = mayMatch;
     this.#skips = options.skips;
     this.#onSkip = options.onSkip;
+    this.#turn = options.turn;
     this.#ahead = new ReadAhead(index, blocks, options);
     this.#memory = options.memory;
     this.#lower = lower;
@@ -430,9 +434,15 @@ export class SstCursor implements BlockCursor {
   /** Returns the block to go on with backwards, where this one has no more that a read at `asOf` needs. */
   #blockBefore(asOf: number): number {
     if (this.timestamp > asOf) return this.#index.find(this.#key(), Number.POSITIVE_INFINITY);
-    // The index does not tell how far operands reach, and a block that is refused hides nothing.
-    if (this.#summary.merges > 0 || (this.#mayMatch ?? this.#skips) !== undefined) return this.#ordinal - 1;
-    return this.#index.find(this.#key(), asOf) + 1;
+    const next = this.#ordinal - 1;
+    // The index does not tell how far operands reach.
+    if (this.#summary.merges > 0) return next;
+    const far = this.#index.find(this.#key(), asOf) + 1;
+    if ((this.#mayMatch ?? this.#skips) === undefined) return far;
+    // A block that is refused hides nothing: the first row of one that is not does.
+    const end = Math.min(next, far + REFUSED_BLOCKS_MAX);
+    for (let ordinal = far; ordinal < end; ordinal += 1) if (this.#mayShow(ordinal)) return ordinal;
+    return next;
   }
 
   /** Moves into the next block in a direction, or as far as `ordinal`, up to which there are only versions that are not needed. */
@@ -468,7 +478,7 @@ export class SstCursor implements BlockCursor {
         if (row >= this.#rowStart && row < this.#rowEnd) return this.#show(block, row);
       } else {
         this.blocksSkipped += 1;
-        skipped += 1;
+        skipped += this.#turn?.() === undefined ? 1 : SKIPPED_BLOCKS_MAX;
         this.#onSkip?.(ordinal);
       }
       ordinal += this.#direction;
