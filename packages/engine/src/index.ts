@@ -33,6 +33,7 @@ export type {
   MinMax,
   RowPosition,
   Statistics,
+  ValueSet,
 } from '@clortho/sst';
 export type {
   Bytes,
