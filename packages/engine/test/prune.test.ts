@@ -88,7 +88,8 @@ describe('a pruned scan', () => {
     expect(await collect(store.scan({ prune: { mayMatch: counting, where } }))).toEqual([]);
     counter.stop();
     expect(asked).toBeGreaterThan(2000);
-    expect(Math.max(...inTurn.values())).toBeLessThan(100);
+    expect(Math.max(...inTurn.values())).toBeLessThan(200);
+    expect(inTurn.size).toBeLessThan(asked / 50);
   });
 
   it('skips files and blocks that cannot match, and says so', async () => {

@@ -2,8 +2,8 @@
  * What a file of delta counts for beyond its bytes, when a merge into base is weighed: a delete is small, and what it ends need not be.
  *
  *     a range delete, alone in its file     the files of Current that it covers
- *     a delete                              an average row of Current, unless the last merge has shown that to be wrong
- *     a row that a filter may have ended    an average row of Current, up to 128 bytes: scans go through it like any other
+ *     a delete                              an average row of Current; up to 128 bytes, where a merge has shown that to be wrong
+ *     a row that a filter may have ended    an average row of Current, up to 32 bytes: scans go through it like any other
  *     any other range delete                a guess
  *
  * What is guessed would have a queue's neighbours written again whenever it is trimmed. So it counts no further than for what the range deletes
@@ -16,7 +16,7 @@ import type { MergePlan } from './plan.ts';
 export interface Freeing {
   /** Tells whether the deletes of a file count. */
   readonly counts: (file: CompactionFile) => boolean;
-  /** Until when they have waited; infinite where they need not. */
+  /** Until when range deletes have waited; infinite where they need not. */
   readonly upper: number;
   /** See `CompactionState.wereDeletesInVain`. */
   readonly areDoubted: boolean;
@@ -36,8 +36,8 @@ export interface Beneath {
 
 /** Which part of Current that a range delete may reach it is taken to delete. */
 const RANGE_DELETE_FRACTION = 0.01;
-/** What a row counts for at most where it may free nothing: merges then write no more for it than they would for an ordinary one. */
-const ROW_BYTES_MAX = 128;
+/** What a delete counts for at most where it may free nothing: merges then write no more for it than for a row of ordinary size. */
+const DOUBTED_BYTES_MAX = 128;
 const GUESSED_BYTES = { perRangeDelete: 4096, perRow: 32, perMicro: (32 * 1024) / 1e6 };
 /** A merge tells whether deletes were in vain if they were to free this fraction of what it has read; they were if it has freed less than the same of that. */
 const TELLING_FRACTION = 1 / 4;
@@ -66,19 +66,19 @@ export class Freed {
   add(file: CompactionFile, { share, rows, bytes, coveredRows }: Beneath): void {
     const { counts, upper, areDoubted, isFiltered } = this.#freeing;
     const bytesPerRow = bytes / Math.max(1, rows);
-    const rowBytes = Math.min(bytesPerRow, ROW_BYTES_MAX);
-    if (isFiltered) this.#counted += share * Math.max(0, rowBytes * (file.rows - file.deletes) - file.bytes);
+    const rowBytes = isFiltered ? Math.min(bytesPerRow, GUESSED_BYTES.perRow) : 0;
+    this.#counted += share * Math.max(0, rowBytes * (file.rows - file.deletes) - file.bytes);
     if (file.deletes + file.rangeDeletes === 0 || !counts(file)) return;
     const freedBy = (deleted: number): number =>
       bytesPerRow * Math.min(rows, Math.max(deleted * share, coveredRows));
     const expected = freedBy(file.deletes);
-    const counted = areDoubted ? Math.min(expected, freedBy(0) + rowBytes * file.deletes * share) : expected;
+    const doubted = freedBy(0) + DOUBTED_BYTES_MAX * file.deletes * share;
     this.expectedBytes += expected;
-    this.#counted += counted;
-    this.#guessed += freedBy(file.deletes + file.rangeDeletes * rows * RANGE_DELETE_FRACTION) - counted;
-    if (file.rangeDeletes > 0)
-      this.#guessedMax += GUESSED_BYTES.perRangeDelete * file.rangeDeletes + GUESSED_BYTES.perRow * file.rows;
-    if (file.rangeDeletes > 0 || areDoubted) this.#waited = Math.max(this.#waited, upper - file.minTimestamp);
+    this.#counted += areDoubted ? Math.min(expected, doubted) : expected;
+    if (file.rangeDeletes === 0) return;
+    this.#guessed += freedBy(file.deletes + file.rangeDeletes * rows * RANGE_DELETE_FRACTION) - expected;
+    this.#guessedMax += GUESSED_BYTES.perRangeDelete * file.rangeDeletes + GUESSED_BYTES.perRow * file.rows;
+    this.#waited = Math.max(this.#waited, upper - file.minTimestamp);
   }
 }
 

@@ -110,7 +110,7 @@ export function pickBaseAtRest(
   const counts = (file: CompactionFile): boolean =>
     mergedDeletes(file) > 0 || file.maxTimestamp <= state.horizon;
   const current = overlappingCurrent(state, runs);
-  const freeing = { counts, upper: Number.POSITIVE_INFINITY };
+  const freeing = { counts, upper: Number.POSITIVE_INFINITY, areDoubted: false };
   const parts = freeParts(state, runs, current, options, freeing).filter((part) => {
     const below = bytesOf(part.current);
     return part.deltaBytes >= options.restFraction * below && part.deltaBytes + below <= bytesMax;
@@ -167,12 +167,13 @@ function freeParts(
   runs: readonly Run[],
   current: readonly CompactionFile[],
   { partBytesMax, isFiltered }: KvOptions,
-  { counts, upper }: Pick<Freeing, 'counts' | 'upper'> = {
+  { counts, upper, areDoubted }: Omit<Freeing, 'isFiltered'> = {
+    areDoubted: state.wereDeletesInVain === true,
     counts: (file) => mergedDeletes(file) > 0,
     upper: state.upper,
   },
 ): BasePart[] {
-  const freeing = { counts, upper, isFiltered, areDoubted: state.wereDeletesInVain === true };
+  const freeing = { counts, upper, areDoubted, isFiltered };
   const written = new TakenKeys((state.intoBase ?? []).map((job) => job.range));
   return baseParts(runs, current, partBytesMax, freeing).filter(
     ({ range, delta, current: inside }) =>

@@ -27,7 +27,7 @@ export interface CompactionState {
   readonly restMicros?: number | undefined;
   /** Running merges and moves into base. */
   readonly intoBase?: readonly RunningBaseMerge[] | undefined;
-  /** What `wereDeletesInVain` said last of a merge: if so, deletes count for little until they have waited. Not by default. */
+  /** `wereDeletesInVain` has lately said so of a merge: deletes count for little. Not by default. */
   readonly wereDeletesInVain?: boolean | undefined;
 }
 

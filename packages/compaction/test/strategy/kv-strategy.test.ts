@@ -287,21 +287,23 @@ describe('deletes', () => {
 
   describe('that were in vain in the last merge', () => {
     const large = current({ id: 'c1', bytes: 100e6, rows: 10_000 });
-    const planned = (facts: Partial<CompactionFile>, upper = 1, wereDeletesInVain = true): string[] => {
-      const queue = delta({ id: 'd1', run: upper, minTimestamp: 0, level: 1, ...facts });
-      return ids(plan(stateOf([queue, large], { upper, wereDeletesInVain })));
+    const planned = (facts: Partial<CompactionFile>, wereDeletesInVain = true): string[] => {
+      const queue = delta({ id: 'd1', run: 1, level: 1, ...facts });
+      return ids(plan(stateOf([queue, large], { wereDeletesInVain })));
     };
 
     it('count for small rows', () => {
-      expect(planned({ deletes: 5000 }, 1, false)).toEqual(['c1', 'd1']);
+      expect(planned({ deletes: 5000 }, false)).toEqual(['c1', 'd1']);
       expect(planned({ deletes: 380_000 })).toEqual([]);
       expect(planned({ deletes: 400_000 })).toEqual(['c1', 'd1']);
     });
 
-    it('count in full once they have waited', () => {
-      expect(planned({ deletes: 5000 }, 20 * 60e6)).toEqual([]);
-      expect(planned({ deletes: 5000 }, 30 * 60e6)).toEqual(['c1', 'd1']);
-      expect(planned({ deletes: 4000 }, 600 * 60e6)).toEqual([]);
+    it('count in full while nobody writes', () => {
+      const queue = delta({ id: 'd1', run: 1, level: 1, deletes: 1000 });
+      expect(ids(plan(stateOf([queue, large], { wereDeletesInVain: true, restMicros: 60e6 })))).toEqual([
+        'c1',
+        'd1',
+      ]);
     });
 
     it('are no reason to doubt what a range delete is known to cover', () => {
@@ -557,14 +559,14 @@ describe.each([
   });
 });
 
-it('rows that a filter may have ended count as those of Current do, up to 128 bytes', () => {
+it('rows that a filter may have ended count as those of Current do, up to 32 bytes', () => {
   const planned = (rows: number, rowsBelow: number, isFiltered = true): Plan['kind'] => {
     const below = current({ id: 'c1', bytes: 100e6, rows: rowsBelow });
     return kvStrategy({ isFiltered })(
       stateOf([delta({ id: 'd1', run: 5, level: 1, bytes: 1e6, rows }), below]),
     ).kind;
   };
-  expect([planned(380_000, 1e4), planned(400_000, 1e4), planned(9e6, 1e4, false)]).toEqual([
+  expect([planned(1.5e6, 1e4), planned(1.6e6, 1e4), planned(9e6, 1e4, false)]).toEqual([
     'nothing',
     'merge',
     'nothing',

@@ -43,6 +43,7 @@ import { type Place, placeKey } from './place.ts';
 import { dueHorizon, retain } from './retain.ts';
 import { keepingAll } from './strategies.ts';
 import { TrustedTime } from './trusted-time.ts';
+import { VainDeletes } from './vain-deletes.ts';
 
 /** What jobs need. */
 export interface JobsContext {
@@ -93,8 +94,7 @@ export class Jobs {
   readonly #pool: ReturnType<typeof compactionPool> | undefined;
   readonly #pins: KnownPins;
   readonly #jobs = new Set<Job>();
-  /** The places in which the last merge that could tell has found deletes in vain. */
-  readonly #deletedInVain = new Set<string>();
+  readonly #vainDeletes: VainDeletes;
   #counts: JobCounts = NO_COUNTS;
   /** Resumes who waits for a {@link change}. */
   #waiting: (() => void)[] = [];
@@ -110,6 +110,7 @@ export class Jobs {
     this.#clock = manifest.clock;
     this.time = new TrustedTime(this.#clock, context.time, newestCommit(keeper.view));
     this.#pins = new KnownPins(context.held, this.#clock);
+    this.#vainDeletes = new VainDeletes(this.#clock);
     // Or the runs that wait for the large merges would be what reads have to look at.
     const mergesPerThread = Math.ceil((tuning.jobs ?? JOBS_MAX) / threads);
     const shared = tuning.threads === undefined;
@@ -183,7 +184,7 @@ export class Jobs {
     const facts = {
       now: look.now(),
       restMicros,
-      wereDeletesInVain: this.#deletedInVain.has(placeKey(place)),
+      wereDeletesInVain: this.#vainDeletes.has(place),
       ...judged(state, place.family, files, []),
       ...underWay([...running, ...look.leftAlone(state)]),
     };
@@ -258,9 +259,7 @@ export class Jobs {
         return (await changeFiles(this.#job, state, family, work)) ? work.kind : undefined;
       });
       this.#counts = countJob(this.#counts, result);
-      const wereInVain = typeof result === 'object' ? result.wereDeletesInVain : undefined;
-      if (wereInVain === true) this.#deletedInVain.add(placeKey(place));
-      if (wereInVain === false) this.#deletedInVain.delete(placeKey(place));
+      if (typeof result === 'object') this.#vainDeletes.note(place, result);
       this.#listener.onResult(place, work, result === undefined, this.#clock.monotonic() - beganMs);
     } catch (error) {
       onFailure(work, error);

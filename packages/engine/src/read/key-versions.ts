@@ -94,7 +94,7 @@ export class KeyVersions {
   /** Moves on to the first version below a timestamp, which is no higher than that of this one. */
   skipTo(below: number): Step {
     this.#below = below;
-    this.#merged.seek(this.#key, below - 1);
+    this.#add([], []);
     return this.step;
   }
 

@@ -19,8 +19,12 @@ import {
   type MayMatch,
   type Sst,
   type SstCursorOptions,
+  type Turn,
 } from '@clortho/sst';
 import { isBelowUpper } from './file-bounds.ts';
+
+/** So many blocks are skipped in a turn at least, in whichever files: beside busy readers, every turn may be over when the scan comes to it. */
+const BLOCKS_PER_LOOK = 64;
 
 /** Keys of a delta file whose rows were skipped. */
 export interface Skipped {
@@ -36,13 +40,16 @@ export class Pruning {
   readonly #mayMatch: MayMatch;
   readonly #collectors: readonly CollectorDefinition[];
   readonly #reverse: boolean;
+  readonly #turn: Turn;
   #skipped: Skipped[] = [];
 
-  /** Nothing was skipped yet. */
-  constructor(mayMatch: MayMatch, collectors: readonly CollectorDefinition[], reverse: boolean) {
+  /** Nothing was skipped yet. `turn` is asked among the blocks that are. */
+  constructor(mayMatch: MayMatch, collectors: readonly CollectorDefinition[], reverse: boolean, turn?: Turn) {
     this.#mayMatch = mayMatch;
     this.#collectors = collectors;
     this.#reverse = reverse;
+    let blocks = 0;
+    this.#turn = () => (++blocks % BLOCKS_PER_LOOK === 0 ? turn?.() : undefined);
   }
 
   /** Decides whether a whole file is skipped, by the statistics that the manifest has of it: as with blocks, only for `false`. */
@@ -64,6 +71,7 @@ export class Pruning {
     return {
       mayMatch: isAsked && !isRuledOut ? this.#mayMatch : undefined,
       skips: isRuledOut ? () => true : this.#inGaps(sst, file),
+      turn: this.#turn,
       onSkip: file.tier === 'delta' ? this.#noting(sst, file) : undefined,
     };
   }

@@ -76,7 +76,7 @@ export class ShardRange implements FileCursors {
     this.reverse = reverse === true;
     this.rowsWanted = rowsWanted;
     this.report = report;
-    this.pruning = prune && new Pruning(prune.mayMatch, target.family.collectors, this.reverse);
+    this.pruning = prune && new Pruning(prune.mayMatch, target.family.collectors, this.reverse, turn);
     this.turn = turn;
     this.#limit = limit;
   }
@@ -118,7 +118,7 @@ export class ShardRange implements FileCursors {
     if (needed === undefined && options === undefined) return cursorWithin(sst, file);
     // Without bounds it would pass over all that is needless or does not match, far beyond them.
     const { start: lower, end: upper } = this.interval;
-    return cursorWithin(sst, file, { ...options, lower, upper, needed, turn: this.turn });
+    return cursorWithin(sst, file, { ...options, lower, upper, needed });
   }
 
   /** Tells whether the scan may need any block of a file. */
