@@ -109,6 +109,7 @@ export class Parts {
     this.#clock = manifest.clock;
     this.files = new StoredFiles({
       objects: manifest.objects,
+      clock: this.#clock,
       isOwn: options.objects === undefined,
       mayPeek: options.fileReads !== 'threads',
       store: record.id,
@@ -271,7 +272,7 @@ export class Parts {
       // The handle may be kept for long.
       this.tables.clear();
       this.#known.close();
-      await this.files.close(this.#clock, Math.max(0, endMs - this.#clock.monotonic()));
+      await this.files.close(Math.max(0, endMs - this.#clock.monotonic()));
       await backends.close();
     }
   }

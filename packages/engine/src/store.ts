@@ -331,7 +331,9 @@ export class Store {
     checkListener(options.onProgress, 'onProgress');
     const { manifest, keeper, catalog, record } = this.#opened;
     // What is verified is the object store, not what this process keeps of it.
-    const tables = this.#parts.tablesOver(new StoredFiles({ objects: manifest.objects, store: record.id }));
+    const tables = this.#parts.tablesOver(
+      new StoredFiles({ objects: manifest.objects, clock: manifest.clock, store: record.id }),
+    );
     const context = { manifest, keeper, catalog, tables, store: record.id };
     return this.#parts.untilClosed(options.signal, (signal) =>
       abortable(verifyStore(context, { onProgress: options.onProgress, signal }), signal),

@@ -170,6 +170,22 @@ describe('a cache on disk', () => {
     expect(scene.gets).toEqual([]);
   });
 
+  it('keeps what a merge has replaced for a while, for handles that share its directory and have not heard of that', async () => {
+    const [scene, clock] = [await newScene('committed'), virtualClock()];
+    await using writer = await scene.open({ clock });
+    await using follower = await scene.open({ cacheBytes: 0 });
+    await using late = await scene.open({ cacheBytes: 0 });
+    await writer.warm();
+    await writer.compact();
+    await clock.advance(2000);
+    scene.gets.length = 0;
+    await expectAllRows(follower);
+    expect(scene.gets).toEqual([]);
+    await writer.close();
+    await expectAllRows(late);
+    expect(scene.gets.length).toBeGreaterThan(0);
+  });
+
   it('serves handles of several stores that share its directory', async () => {
     const scene = await newScene('compacted');
     const other = await newScene('empty');
@@ -427,13 +443,16 @@ describe('a disk whose writes take long', () => {
   }
 
   it('keeps no snapshot waiting whose files are being removed from it', async () => {
-    const { store, holdWrites } = await slowScene({ cacheBytes: 0, clock: virtualClock() }); // No write is ever given up.
+    const clock = virtualClock(); // No write is ever given up.
+    const { store, holdWrites } = await slowScene({ cacheBytes: 0, clock });
     const snapshot = await store.snapshot();
     const { timestamp } = await store.write([{ type: 'deleteRange', start: 'a', end: 'z' }]);
     const gate = newGate();
     holdWrites(() => gate.wait());
     await store.compact();
     await store.truncateHistory(timestamp);
+    await clock.advance(2500);
+    await gate.reached;
     expect(await snapshot.get(keyOf(7))).toEqual(valueOf(7));
     gate.open();
     await store.close();

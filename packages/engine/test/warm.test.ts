@@ -53,6 +53,17 @@ async function filesIn(store: Store): Promise<number> {
 }
 
 describe('warming a store', () => {
+  it('takes the place of files that were written and never read', async () => {
+    const scene = await newScene();
+    await using store = await open('memory:', { ...quiet, ...scene, tableBytes: MIB });
+    await store.createFamily('events', { kind: 'log' });
+    for (let row = 0; row < 100; row += 1)
+      await store.write([{ type: 'put', family: 'events', key: keyOf(row), value: noise(row, 20_000) }]);
+    expect((await store.stats()).openFiles.bytes).toBeGreaterThan(0.95 * MIB);
+    expect(await store.warm()).toMatchObject({ missingBytes: 0 });
+    expect(await getsOf(scene, () => rowsOf(store.scan()))).toBe(0);
+  });
+
   it('without a disk brings indexes and blocks into memory, so that reads ask for nothing', async () => {
     const scene = await newScene();
     const store = await open('memory:', { ...quiet, ...scene });

@@ -9,10 +9,11 @@
  * Invariants:
  * - Merges of runs keep the newest version of every key, deletes above all, and range deletes: only a merge into base, or the end of a time
  *   to live, makes a commit leave delta.
- * - A merge into base replaces, or cuts, every file of Current within whose bounds it takes something of delta. So while such a file stays
- *   as it is, nothing leaves delta there: that takes no edits to tell, of which a head has only the last few.
+ * - A merge into base replaces, or cuts, every file of Current within whose bounds it takes something of delta. So while such a file, or a part
+ *   of it, stays, nothing leaves delta there: that takes no edits to tell, of which a head has only the last few.
  */
-import { compareBounds } from '@clortho/compaction';
+import { compareBytes } from '@clortho/base';
+import { compareUppers } from '@clortho/compaction';
 import { type Edit, type FamilyFiles, type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
 import { editsSince, type StoreView } from '../view/store-view.ts';
@@ -82,22 +83,36 @@ export class Lineages {
   follow(before: StoreView, after: StoreView): void {
     const states = new Map<number, ShardState>();
     for (const state of before.shards) states.set(state.head.shard, state);
+    const children: ShardState[] = [];
     for (const state of after.shards) {
       const known = states.get(state.head.shard);
       states.delete(state.head.shard);
-      if (known?.files !== state.files) this.#followShard(known, state);
+      if (known === undefined) children.push(state);
+      else if (known.files !== state.files) this.#followShard(known, state);
     }
+    const [parent] = states.size === 1 ? states.values() : [];
+    for (const child of children) this.#followChild(parent, child);
     // Of a shard that was split, no state is the newest any more.
     for (const { files } of states.values())
       for (const last of files.values()) this.#of(last).commits.last = NEVER;
     this.#of(NO_FILES);
   }
 
-  #followShard(known: ShardState | undefined, state: ShardState): void {
-    const edits = known && editsSince(known, state);
+  /** What a new shard has of a file of Current is as that was in the shard that it comes from, if that is known. */
+  #followChild(parent: ShardState | undefined, { head, files }: ShardState): void {
+    for (const [family, next] of files) {
+      const last = parent?.files.get(family) ?? NO_FILES;
+      const before = this.#of(last).byFile;
+      const byFile = placesIn(last.current, next.current).map((at) => before[at] ?? head.upper);
+      this.#lineages.set(next, { ...begun(next, head.upper), byFile });
+    }
+  }
+
+  #followShard(known: ShardState, state: ShardState): void {
+    const edits = editsSince(known, state);
     const { upper } = state.head;
     for (const [family, next] of state.files) {
-      const last = known?.files.get(family);
+      const last = known.files.get(family);
       if (last === next) continue;
       const change = last && (edits === undefined ? anyChange(upper) : changeOf(edits, family, last));
       this.#lineages.set(next, change ? this.#after(last, change, next) : begun(next, upper));
@@ -161,13 +176,17 @@ function changeOf(edits: readonly Edit[], family: number, { delta }: FamilyFiles
   return { committed, merged };
 }
 
-/** Returns for each file of Current where it was before, with the same bounds; a place beyond all if it was not. */
+/** Returns for each file of Current where it was before, whole or with more keys; a place beyond all if it was not. */
 function placesIn(before: readonly FileEntry[], current: readonly FileEntry[]): number[] {
   const places = new Map(before.map(({ id }, at) => [id, at]));
   return current.map((file) => {
     const at = places.get(file.id);
-    return at !== undefined && compareBounds(before[at] as FileEntry, file) === 0 ? at : before.length;
+    return at !== undefined && isPartOf(file, before[at] as FileEntry) ? at : before.length;
   });
+}
+
+function isPartOf(part: FileEntry, whole: FileEntry): boolean {
+  return compareBytes(whole.lower, part.lower) <= 0 && compareUppers(part.upper, whole.upper) <= 0;
 }
 
 /** Tells whether what delta has of a family is there after an edit as well, in the same runs, in others, or beside new ones. */

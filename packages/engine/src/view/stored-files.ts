@@ -25,6 +25,7 @@ import type { GetOptions, ObjectStore } from '@clortho/object-store';
 import { closedError } from '../closed-error.ts';
 import { finishesWithin } from '../finishes-within.ts';
 import type { StoreEvent } from '../options.ts';
+import { ForgottenFiles } from './forgotten-files.ts';
 import { SpareMemory } from './spare-memory.ts';
 
 /** Which object, and how long it is; or the content, if there is no object. */
@@ -44,6 +45,7 @@ export class VanishedFile extends ClorthoError {
 /** What stored files need. */
 export interface StoredFilesContext {
   readonly objects: ObjectStore;
+  readonly clock: Clock;
   /** Whether the store has opened it. One of the caller's may keep the answers of a store that it wraps, so it is given no memory that is used again. */
   readonly isOwn?: boolean | undefined;
   /** Whether files may be read on this thread. */
@@ -78,10 +80,6 @@ const BULK_LANE = 'bulk';
 const SETTLE_MS_MAX = 10_000;
 /** Half of the connections to S3 that readers have by default. */
 const BUSY_READS = 32;
-/** So many forgotten files are removed from disk at a time: readers wait behind each. */
-const REMOVERS_MAX = 4;
-/** So many wait for that; others stay until they are pushed out. */
-const FORGOTTEN_MAX = 16_384;
 
 /** See the module. */
 export class StoredFiles {
@@ -95,9 +93,7 @@ export class StoredFiles {
   readonly #leaving = new Set<string>();
   /** Of those that may be damaged there: the next process is not to find them. */
   readonly #removals = new Set<Promise<void>>();
-  /** Files that wait to be removed from disk, the next one last: what a merge has just dropped is more likely there than old history. */
-  readonly #forgotten: StoredFile[] = [];
-  #removers = 0;
+  readonly #forgotten: ForgottenFiles;
   readonly #close = new AbortController();
   readonly #spare = new SpareMemory();
   #reads = 0;
@@ -105,6 +101,7 @@ export class StoredFiles {
   /** Borrows the object store, and takes over the disk. */
   constructor(context: StoredFilesContext) {
     this.#context = context;
+    this.#forgotten = new ForgottenFiles(context.clock, (file) => this.#removeForgotten(file));
     shared(this.#close.signal);
   }
 
@@ -239,18 +236,15 @@ export class StoredFiles {
     return (await this.#diskFor(file)?.missing(this.#cached(file), { offset, length, signal })) ?? length;
   }
 
-  /** Removes files from disk that no view will ask for again. */
-  forget(files: Iterable<StoredFile>): void {
-    const forgotten = this.#forgotten;
-    for (const { id, bytes, content } of files) {
+  /** Has files removed from disk that no view will ask for again. */
+  forget(files: readonly StoredFile[]): void {
+    for (const { id } of files) {
       this.#toldGone.delete(id);
       this.#toldShort.delete(id);
       this.#damaged.delete(id);
-      if (content === undefined && this.#context.disk !== undefined) forgotten.push({ id, bytes });
     }
-    forgotten.splice(0, forgotten.length - FORGOTTEN_MAX);
-    for (let idle = REMOVERS_MAX - this.#removers; idle > 0 && forgotten.length > 0; idle -= 1)
-      this.#removeForgotten().catch(ignoreClosed);
+    if (this.#context.disk !== undefined)
+      this.#forgotten.add(files.filter(({ content }) => content === undefined));
   }
 
   /**
@@ -275,11 +269,11 @@ export class StoredFiles {
   }
 
   /** Writes what waits for the disk, for `msMax` milliseconds at most, and closes the cache on it. Nothing is fetched any more. */
-  async close(clock: Clock, msMax: number): Promise<void> {
+  async close(msMax: number): Promise<void> {
     this.#close.abort();
-    const { disk } = this.#context;
+    const { disk, clock } = this.#context;
     if (disk === undefined) return;
-    const settled = Promise.all([disk.settled(), ...this.#removals]);
+    const settled = Promise.all([disk.settled(), this.#forgotten.close(), ...this.#removals]);
     await finishesWithin(clock, Math.min(msMax, SETTLE_MS_MAX), settled);
     // It gives up calls that hang by itself, but that keeps no process alive.
     await finishesWithin(clock, SETTLE_MS_MAX, disk.close());
@@ -289,18 +283,11 @@ export class StoredFiles {
     return this.#leaving.has(id) ? undefined : this.#context.disk;
   }
 
-  async #removeForgotten(): Promise<void> {
-    this.#removers += 1;
-    try {
-      for (let file = this.#forgotten.pop(); file !== undefined; file = this.#forgotten.pop()) {
-        // A disk that is not read keeps nobody waiting, so the event loop would not turn.
-        const stats = this.diskStats;
-        if (stats?.state === 'off' || stats?.fileBytes === 0) this.#forgotten.length = 0;
-        await this.#remove(file);
-      }
-    } finally {
-      this.#removers -= 1;
-    }
+  async #removeForgotten(file: StoredFile): Promise<boolean> {
+    const isOpen = await this.#remove(file).then(() => true, ignoreClosed);
+    // A disk that is not read keeps nobody waiting, so the event loop would not turn between files.
+    const stats = this.diskStats;
+    return isOpen === true && stats?.state !== 'off' && stats?.fileBytes !== 0;
   }
 
   async #remove(file: StoredFile, part?: Extent): Promise<void> {

@@ -184,6 +184,17 @@ export class Tables implements Shareholder {
     return bytes + this.#openingBytes + tailWeightOf(file) <= bytesMax;
   }
 
+  /** Makes that room at the cost of files on probation, such as were written and never read. Tells whether there is. */
+  shedFor(file: FileEntry): boolean {
+    return this.hasRoomFor(file) || this.#open.shed(Math.ceil(this.#openingBytes + tailWeightOf(file)));
+  }
+
+  /** Ends the probation of a file, if it is open. */
+  protectFile({ id }: FileEntry): void {
+    const number = this.#numbers.get(id);
+    if (number !== undefined) this.#open.protect(number);
+  }
+
   /** Reads past the block cache, for a merge, which owns the bytes: from memory where the file is kept whole, being small and written here lately. */
   async readOnce(
     file: StoredFile,

@@ -5,7 +5,7 @@
  *                                                  else                            its blocks into memory
  *
  * Invariants:
- * - Nothing is pushed out but blocks on probation, and pages that have long been idle. Warming stops before a budget is
+ * - Nothing is pushed out but blocks and open files on probation, and pages that have long been idle. Warming stops before a budget is
  *   full of anything else, tails, blocks and disk each for itself.
  * - What is there of the range is protected first, so that it does not make room for the rest; then each block as it comes.
  * - A call waits for those that are loading some of its keys from a file, and finds what they have fetched.
@@ -162,18 +162,21 @@ function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined)
   };
 }
 
-/** Returns what opens a file if it pushes out no other. Those that it is opening are waited for before it says no: they may take less than they seemed to. */
+/** Returns what opens a file if it pushes out none but those on probation. Those that it is opening are waited for before it says no: they may take less than they seemed to. */
 function openingIfRoom(
   tables: Tables,
   signal: AbortSignal | undefined,
 ): (file: FileEntry) => Promise<Sst | undefined> {
   const underWay = new Set<Promise<Sst>>();
   return async (file) => {
-    while (!tables.hasRoomFor(file)) {
+    while (!tables.shedFor(file)) {
       if (underWay.size === 0) return undefined;
       await Promise.allSettled(underWay);
     }
-    const opening: Promise<Sst> = tables.open(file, signal).finally(() => underWay.delete(opening));
+    const opening: Promise<Sst> = tables.open(file, signal).finally(() => {
+      tables.protectFile(file);
+      underWay.delete(opening);
+    });
     underWay.add(opening);
     return opening;
   };

@@ -11,14 +11,15 @@ function fileOf(name: string): FileEntry {
   return { id, lower: encodeUtf8(lower), upper: encodeUtf8(upper) } as FileEntry;
 }
 
-/** Follows states at 10, 20 … whose files are `id:lower-upper`, and returns the timestamps of the keys from a to e in the last. */
+/** Follows states at 10, 20 … whose files are `id:lower-upper`, of a new shard behind a `*`, and returns the timestamps of the keys from a to e in the last. */
 function mergedAfter(...states: string[]): number[] {
   const lineages = new Lineages();
   let view = { shards: [] } as unknown as StoreView;
-  let files = NO_FILES;
+  let [files, shard] = [NO_FILES, 0];
   for (const [version, names] of states.entries()) {
-    files = { ...NO_FILES, current: names.split(' ').map(fileOf) };
-    const head = { shard: 0, version, upper: 10 * (version + 1), tail: [] };
+    files = { ...NO_FILES, current: names.replace('*', '').split(' ').map(fileOf) };
+    if (names.startsWith('*')) shard += 1;
+    const head = { shard, version, upper: 10 * (version + 1), tail: [] };
     const next = { shards: [{ head, files: new Map([[0, files]]) }] } as unknown as StoreView;
     lineages.follow(view, next);
     view = next;
@@ -40,4 +41,10 @@ it('none since a file came, within its bounds', () => {
 
 it('a part of the same object that comes later is another file', () => {
   expect(mergedAfter('x:a-b', 'x:a-b x:d-e')).toEqual([10, 20, 20, 20, 20]);
+});
+
+it('what is left of a file is as that was, in a shard that is split off as well', () => {
+  expect(mergedAfter('x:a-d', 'x:a-c y:c-d')).toEqual([10, 10, 20, 20, 20]);
+  expect(mergedAfter('x:a-d', 'x:a-d y:d-e', '*x:b-d y:d-e z:e-f')).toEqual([30, 10, 10, 20, 30]);
+  expect(mergedAfter('x:b-d', '*x:a-d')).toEqual([20, 20, 20, 20, 20]);
 });

@@ -7,6 +7,10 @@ import { Tables } from '../../src/view/tables.ts';
 /** Returns an empty set with these budgets. */
 export function newTables(cacheBytes: number, tableBytes: number): Tables {
   // Nothing is read early from a store on this machine.
-  const files = new StoredFiles({ objects: { ...memoryObjectStore(), isLocal: false }, store: 'store' });
+  const files = new StoredFiles({
+    objects: { ...memoryObjectStore(), isLocal: false },
+    clock: systemClock,
+    store: 'store',
+  });
   return new Tables({ files, clock: systemClock, cacheBytes, tableBytes, collectors: () => [] });
 }
