@@ -243,7 +243,7 @@ it('a page that was read for the last time goes before all others, unless it is 
   for (const tag of [1, 2, 3, 4, 2, 3, 2, 3]) read(set, tag, false, counts);
   for (const tag of [2, 3, 9]) spendPage(set, tag);
   for (const tag of [2, 5]) read(set, tag, false, counts);
-  expect([...set.tags.toSorted()]).toEqual([1, 2, 4, 5]);
+  expect(set.tags.toSorted()).toEqual(Uint32Array.of(1, 2, 4, 5));
   read(set, 6, false, counts);
   expect([...set.tags]).toEqual(expect.arrayContaining([2, 6]));
 });
