@@ -68,6 +68,8 @@ export interface BlockCache<V> {
    * has its miss counted then, and not here as well.
    */
   get(key: number, willAskAgain?: boolean): V | undefined;
+  /** Takes back the use that the last `get` of a key counted, for it was part of the one before: a scan in pages comes to a block several times in a row, and never again. */
+  discount(key: number): void;
   /** Tells whether a value is cached; counts neither as a use of it nor as a lookup. */
   has(key: number): boolean;
   /**
@@ -200,6 +202,7 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       else if (willAskAgain !== true) misses += 1;
       return value;
     },
+    discount: (key) => resident.discount(key),
     has: (key) => resident.has(key),
     admits(key, weight) {
       const { bytes, entries, bytesMax } = resident.counts();

@@ -22,8 +22,6 @@ export interface Entry<V> {
   weight: number;
   /** Hits since the entry entered its queue, saturating at 3. */
   uses: number;
-  /** Hits count once more entries than this have been taken in. */
-  readonly countsAfter: number;
   /** How many pins keep it from being evicted. */
   pins: number;
   queue: EntryQueue<V> | undefined;

@@ -11,9 +11,6 @@
  * point reads keep using. A hit only bumps a counter, so reading moves nothing. An entry is on probation until it has earned its
  * place in the main queue, and protected from then on: the terms of segmented LRU.
  *
- * Hits on the newest few entries do not count: a scan in small pages comes to each block several times in a row, and never again
- * (correlated references, as in Johnson and Shasha, "2Q", VLDB 1994).
- *
  * Invariants:
  * - The weights of resident entries, and what is lent, never sum to more than `bytesMax`. Nothing is evicted while anything is lent.
  * - A ghost holds a key and no value; there are at most as many ghosts as the limit, or, without one, as
@@ -31,8 +28,6 @@ const SMALL_SHARE = 0.1;
 const USES_MAX = 3;
 /** Hits in the small queue that earn a place in the main queue. */
 const USES_TO_PROMOTE = 2;
-/** Hits count once so many other entries have come, or a quarter of the small queue. */
-const CORRELATED_MAX = 16;
 /** After so many entries in a row were spared for their uses, the next goes all the same: else one miss may pass a whole cache three times. */
 const SPARED_MAX = 16_384;
 
@@ -42,6 +37,8 @@ export interface S3Fifo<V> {
   counts(): Readonly<Record<'evictions' | 'inserted' | 'entries' | 'bytes' | 'bytesMax', number>>;
   /** Returns the resident value and counts a use. */
   get(key: number): V | undefined;
+  /** Takes a use away. */
+  discount(key: number): void;
   /** Tells whether the key has a resident value; that is no use of it. */
   has(key: number): boolean;
   /** Keeps `value` if it fits the budget beside what is pinned, replacing what the key held. */
@@ -172,8 +169,12 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
     get(key) {
       const entry = known.get(key);
       if (entry === undefined || entry.queue === ghosts) return undefined;
-      if (entry.uses < USES_MAX && inserted > entry.countsAfter) entry.uses += 1;
+      if (entry.uses < USES_MAX) entry.uses += 1;
       return entry.value;
+    },
+    discount(key) {
+      const entry = known.get(key);
+      if (entry !== undefined && entry.uses > 0) entry.uses -= 1;
     },
     has(key) {
       const entry = known.get(key);
@@ -195,7 +196,6 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
         value,
         weight,
         uses,
-        countsAfter: previous === undefined ? inserted + Math.min(CORRELATED_MAX, small.entries >> 2) : 0,
         pins: 0,
         queue: undefined,
         older: undefined,

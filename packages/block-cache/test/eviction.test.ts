@@ -22,23 +22,13 @@ describe('eviction', () => {
     expect(cache.stats()).toMatchObject({ entries: 20, evictions: 981 });
   });
 
-  it('keeps what is used while a scan comes to each of its blocks several times in a row', () => {
-    const cache = blockCache<number>({ bytesMax: blocksMax, weigh: () => 1 });
-    const hot = Array.from({ length: blocksMax / 2 }, (_, at) => -1 - at);
-    for (const key of hot) cache.set(key, key);
-    for (let key = 0; key < 10 * blocksMax; key += 1) {
-      cache.set(key, key);
-      for (let page = 0; page < 5; page += 1) cache.get(key);
-      if (key === 20) for (const used of [...hot, ...hot]) cache.get(used);
-    }
-    expect(hot.filter((key) => !cache.has(key))).toEqual([]);
-  });
-
   it('does not pass all of a large cache for one block, although each was used', () => {
     const blocks = 50_000;
     const cache = blockCache<number>({ bytesMax: blocks, weigh: () => 1 });
-    for (let key = 0; key < blocks; key += 1) cache.set(key, key);
-    for (let use = 0; use < 3 * blocks; use += 1) cache.get(use % blocks);
+    for (let key = 0; key < blocks; key += 1) {
+      cache.set(key, key);
+      for (let use = 0; use < 3; use += 1) cache.get(key);
+    }
     for (let key = 1; key <= 20; key += 1) cache.set(-key, 0);
     const gone = Array.from({ length: blocks }, (_, key) => key).filter((key) => !cache.has(key));
     // The first miss has spared so many, and no more.
@@ -95,12 +85,13 @@ describe('eviction', () => {
 
   it('lets unused blocks of the main queue go in the end', () => {
     const cache = blockCache<number>({ bytesMax: 20, weigh: () => 1 });
-    const readTwice = (first: number, length: number): void => {
-      for (let key = first; key < first + length; key += 1) cache.set(key, key);
-      for (let use = 0; use < 2 * length; use += 1) cache.get(first + (use % length));
+    const readTwice = (key: number): void => {
+      cache.set(key, key);
+      cache.get(key);
+      cache.get(key);
     };
-    readTwice(0, 20);
-    for (let key = 100; key < 200; key += 1) readTwice(key, 1);
+    for (let key = 0; key < 20; key += 1) readTwice(key);
+    for (let key = 100; key < 200; key += 1) readTwice(key);
     for (let key = 0; key < 20; key += 1) expect(cache.get(key)).toBeUndefined();
   });
 

@@ -8,7 +8,7 @@ import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store, type StoreEvent } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
-import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { type Backends, hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 import { type FileHook, hookedFiles, systemError } from './support/cache-files.ts';
 import { noise } from './support/noise.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
@@ -81,6 +81,12 @@ async function listedKeys(store: Store): Promise<string[]> {
   return entries.map(({ id }) => `sst/${id}.sst`);
 }
 
+/** Waits until no page waits for the disk. */
+function writtenIn(store: Store): Promise<void> {
+  const queued = async () => (await store.stats()).diskCache?.queuedBytes;
+  return expect.poll(queued, { interval: 1, timeout: 20_000 }).toBe(0);
+}
+
 async function expectRow(store: Store, row: number): Promise<void> {
   expect(Buffer.compare((await store.get(keyOf(row))) as Uint8Array, valueOf(row))).toBe(0);
 }
@@ -106,7 +112,7 @@ describe('a cache on disk', () => {
 
   it('has what was committed and merged here, and nothing of what was dropped', async () => {
     const scene = await newScene('empty');
-    const writer = await scene.open({ cacheBytes: 0, tableBytes: 0 });
+    const writer = await scene.open({ cacheBytes: 0, tableBytes: 0, clock: virtualClock() }); // Closing has all the time that it takes.
     await fill(writer);
     const { id, shards } = await writer.stats();
     const committed = shards[0]?.families[0]?.entries ?? [];
@@ -160,11 +166,14 @@ describe('a cache on disk', () => {
   it('keeps a store that just fits when all of it is merged', async () => {
     const scene = await newScene('compacted');
     const diskCache = { directory: scene.directory, bytesMax: 4 * MIB };
-    await using store = await scene.open({ cacheBytes: 0, tableBytes: 0, diskCache });
+    let written: (() => Promise<void>) | undefined;
+    // As in a large merge, the output is on disk before it is committed.
+    const registers = hookedRegisters(scene.registers, (call) => call === 'swap' && written?.());
+    await using store = await scene.open({ cacheBytes: 0, tableBytes: 0, diskCache, registers });
+    written = () => writtenIn(store);
     for (let pass = 0; pass < 2; pass += 1) await expectAllRows(store);
     await store.write([0, ROWS - 1].map((row) => ({ type: 'put', key: keyOf(row), value: valueOf(row) })));
     await store.compact();
-    await expect.poll(async () => (await store.stats()).diskCache?.queuedBytes).toBe(0);
     scene.gets.length = 0;
     await expectAllRows(store);
     expect(scene.gets).toEqual([]);
@@ -184,6 +193,25 @@ describe('a cache on disk', () => {
     await writer.close();
     await expectAllRows(late);
     expect(scene.gets.length).toBeGreaterThan(0);
+  });
+
+  it('gives the room of files that wait to be removed to others', async () => {
+    const scene = await newScene('compacted');
+    const diskCache = { directory: scene.directory, bytesMax: 6 * MIB };
+    await using store = await scene.open({ cacheBytes: 0, diskCache, clock: virtualClock() });
+    await store.warm();
+    await store.createFamily('other', {});
+    for (let round = 0; round < 30; round += 1) {
+      // A merge reads it from memory.
+      await store.write([{ type: 'put', family: 'other', key: 'k', value: noise(round, 200_000) }]);
+      if (round % 2 === 0) await writtenIn(store);
+      await store.compact();
+      await writtenIn(store);
+    }
+    expect((await store.stats()).diskCache?.evictions).toBeGreaterThan(10);
+    scene.gets.length = 0;
+    await expectAllRows(store);
+    expect(scene.gets).toEqual([]);
   });
 
   it('serves handles of several stores that share its directory', async () => {
@@ -456,6 +484,18 @@ describe('a disk whose writes take long', () => {
     expect(await snapshot.get(keyOf(7))).toEqual(valueOf(7));
     gate.open();
     await store.close();
+  });
+
+  it('keeps a store from closing for a moment only, for files that wait to be removed', async () => {
+    const { store, holdWrites, writes } = await slowScene({});
+    const { timestamp } = await store.write([{ type: 'deleteRange', start: 'a', end: 'z' }]);
+    await store.compact();
+    await store.truncateHistory(timestamp);
+    await writtenIn(store);
+    holdWrites(() => systemClock.sleep(200));
+    const before = writes();
+    await store.close();
+    expect(writes() - before).toBeLessThan(8);
   });
 
   it('is not waited for beyond `closeMsMax`, and not written to afterwards', async () => {

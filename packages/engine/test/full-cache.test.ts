@@ -1,6 +1,7 @@
 /** A block cache that has overflowed, as that of any store which is open for long: what a scan leaves there yields to what is wanted. */
 import { expect, it, onTestFinished } from 'vitest';
 import { type KeyRange, type OpenOptions, open } from '../src/index.ts';
+import { rowsOf } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 
@@ -58,6 +59,23 @@ it('hot blocks outlast a scan that follows their merges', async () => {
     await scan(COLD);
   }
   expect(await readHot()).toBe(0);
+});
+
+it.each([false, true])('hot blocks outlast a scan in small pages: reverse=%s', async (reverse) => {
+  const { store, readHot } = await newScene();
+  await readHot();
+  for (let row = 2 * HOT_ROWS; row < ROWS; row += 10) {
+    const from = reverse ? { lt: keyOf(ROWS + 2 * HOT_ROWS - row) } : { gte: keyOf(row) };
+    expect(await rowsOf(store.scan({ ...from, reverse, limit: 10 }))).toHaveLength(10);
+  }
+  expect(await readHot()).toBe(0);
+});
+
+it('a block whose first rows are scanned again and again outlasts a scan', async () => {
+  const { store, scan } = await newScene();
+  for (let round = 0; round < 3; round += 1) await rowsOf(store.scan({ limit: 10 }));
+  await scan(COLD);
+  expect(await scan({ lt: keyOf(10) })).toBe(0);
 });
 
 it('blocks that were warmed outlast a scan', async () => {

@@ -62,8 +62,6 @@ export interface DiskCacheStats {
 export interface GetOptions {
   /** The caller goes on to {@link DiskCache.read} unless all is cached: then the pages count as hits and misses there, and not here as well. */
   readonly willRead?: boolean | undefined;
-  /** The caller is about to replace the object: what is cached of the range makes room before all other pages, unless it is read again. */
-  readonly isLast?: boolean | undefined;
   /** Returns memory of so many bytes for the answer, for callers that use theirs again. It is called once at most, and not where every page is missed. */
   readonly allocate?: ((bytes: number) => Uint8Array) | undefined;
   /** Ends the wait behind other reads of the disk, with `CLORTHO_ABORTED`. */
@@ -148,6 +146,8 @@ export interface DiskCache {
    * @throws {ClorthoError} `CLORTHO_ABORTED`.
    */
   missing(object: CachedObject, options?: WarmOptions): Promise<number>;
+  /** Has an object that will soon be deleted, or the pages that a range of it lies in, make room before all others, unless they are read again. Of a whole one, what waits is not written. Other processes are not told. */
+  spend(object: CachedObject, range?: Pick<WarmOptions, 'offset' | 'length'>): void;
   /** Removes an object, or the pages that a range of it lies in. Fetches of it that are in flight reach their callers and not the cache; a `warm` of it goes on. */
   delete(object: CachedObject, range?: Pick<WarmOptions, 'offset' | 'length'>): Promise<void>;
   /** Resolves once every page that waits to be written has been, or has not been kept. */
@@ -246,7 +246,6 @@ function diskCache({
       const keys = keysOf(object, offset, length);
       const answer = new Answer(offset, length, pageBytes, options?.allocate);
       const found = await Promise.all(keys.map((key) => lookUp(key, answer, options?.signal)));
-      if (options?.isLast === true) for (const key of keys) store.spend(key);
       const isWhole = !found.includes(false);
       if (isWhole || options?.willRead !== true) count(found);
       return isWhole ? answer.bytes : undefined;
@@ -320,6 +319,11 @@ function diskCache({
         missing += Math.min(start + key.length, offset + length) - Math.max(start, offset);
       }
       return missing;
+    },
+    spend(object, { offset = 0, length = object.bytes - offset } = {}) {
+      const keys = keysOf(object, offset, length);
+      if (length === object.bytes) writer.forget(keys);
+      for (const key of keys) store.spend(key);
     },
     async delete(object, { offset = 0, length = object.bytes - offset } = {}) {
       const keys = keysOf(object, offset, length);

@@ -66,8 +66,8 @@ export class Freed {
   add(file: CompactionFile, { share, rows, bytes, coveredRows }: Beneath): void {
     const { counts, upper, areDoubted, isFiltered } = this.#freeing;
     const bytesPerRow = bytes / Math.max(1, rows);
-    const rowBytes = isFiltered ? Math.min(bytesPerRow, GUESSED_BYTES.perRow) : 0;
-    this.#counted += share * Math.max(0, rowBytes * (file.rows - file.deletes) - file.bytes);
+    const rowBytes = Math.min(bytesPerRow, GUESSED_BYTES.perRow);
+    if (isFiltered) this.#counted += share * Math.max(0, rowBytes * (file.rows - file.deletes) - file.bytes);
     if (file.deletes + file.rangeDeletes === 0 || !counts(file)) return;
     const freedBy = (deleted: number): number =>
       bytesPerRow * Math.min(rows, Math.max(deleted * share, coveredRows));

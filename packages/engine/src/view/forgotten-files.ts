@@ -21,8 +21,6 @@ const LINGER_MS = 2500;
 const REMOVERS_MAX = 4;
 /** So many wait. */
 const WAITING_MAX = 16_384;
-/** A store that closes removes the last files up to so much, each counting as a page at least. */
-const CLOSING = { bytesMax: 1024 ** 3, bytesMin: 256 * 1024 };
 
 /** See the module. */
 export class ForgottenFiles {
@@ -32,6 +30,7 @@ export class ForgottenFiles {
   /** In the order of their times. */
   #waiting: (Forgotten & { readonly dueMs: number })[] = [];
   readonly #removers = new Set<Promise<void>>();
+  #isClosed = false;
 
   /** `remove` never fails, and tells whether it is worth going on with those that wait. */
   constructor(clock: Clock, remove: (file: Forgotten) => Promise<boolean>) {
@@ -48,14 +47,11 @@ export class ForgottenFiles {
     if (files.length > 0) this.#alarm.set(LINGER_MS);
   }
 
-  /** Removes the last files at once, and sets no timer any more. */
+  /** Removes all without that while, the last ones first, and sets no timer any more. */
   async close(): Promise<void> {
     this.#alarm.stop();
-    let room = CLOSING.bytesMax;
-    const left = this.#waiting.findLastIndex(({ bytes }) => (room -= Math.max(bytes, CLOSING.bytesMin)) < 0);
-    this.#waiting = this.#waiting
-      .slice(left + 1)
-      .map((file) => ({ ...file, dueMs: Number.NEGATIVE_INFINITY }));
+    this.#waiting.reverse();
+    this.#isClosed = true;
     this.#begin();
     await Promise.all(this.#removers);
   }
@@ -70,7 +66,7 @@ export class ForgottenFiles {
   async #removeDue(): Promise<void> {
     for (let file = this.#waiting[0]; file !== undefined; file = this.#waiting[0]) {
       const leftMs = file.dueMs - this.#clock.monotonic();
-      if (leftMs > 0) return this.#alarm.set(leftMs);
+      if (leftMs > 0 && !this.#isClosed) return this.#alarm.set(leftMs);
       this.#waiting.shift();
       if (!(await this.#remove(file))) this.#waiting = [];
     }

@@ -76,8 +76,12 @@ export const MERGE_LANE = 'merge';
 
 /** Where those of a call with many keys wait, so that calls with few do not wait behind them. */
 const BULK_LANE = 'bulk';
-/** How long pages that wait to be written keep a store from being closed. */
+/** How long pages that wait to be written keep a store from being closed, … */
 const SETTLE_MS_MAX = 10_000;
+/** … and files that wait to be removed. */
+const REMOVE_MS_MAX = 250;
+/** Of files that are forgotten together, so much makes room for others until they are removed, each counting for so much at least: that takes some milliseconds. */
+const SPENT = { bytesMax: 1024 ** 3, bytesMin: 2 * 1024 ** 2 };
 /** Half of the connections to S3 that readers have by default. */
 const BUSY_READS = 32;
 
@@ -195,10 +199,8 @@ export class StoredFiles {
   async readOnce(file: StoredFile, offset: number, length: number, signal?: AbortSignal): Promise<MergeRead> {
     if (file.content !== undefined)
       return { bytes: file.content.subarray(offset, offset + length), nearBytes: length, isShared: true };
-    const found = await this.#diskFor(file)?.get(this.#cached(file), offset, length, {
-      signal,
-      isLast: true,
-    });
+    const found = await this.#diskFor(file)?.get(this.#cached(file), offset, length, { signal });
+    this.#spend(file, { offset, length });
     if (found !== undefined) return { bytes: found, nearBytes: length, isShared: true };
     // One request for all of it costs less than one for each gap.
     const nearBytes = length - (await this.missing(file, { offset, bytes: length }, signal));
@@ -243,8 +245,11 @@ export class StoredFiles {
       this.#toldShort.delete(id);
       this.#damaged.delete(id);
     }
-    if (this.#context.disk !== undefined)
-      this.#forgotten.add(files.filter(({ content }) => content === undefined));
+    if (this.#context.disk === undefined) return;
+    const stored = files.filter(({ content }) => content === undefined);
+    this.#forgotten.add(stored);
+    let room = SPENT.bytesMax;
+    for (const file of stored) if ((room -= Math.max(file.bytes, SPENT.bytesMin)) >= 0) this.#spend(file);
   }
 
   /**
@@ -273,7 +278,8 @@ export class StoredFiles {
     this.#close.abort();
     const { disk, clock } = this.#context;
     if (disk === undefined) return;
-    const settled = Promise.all([disk.settled(), this.#forgotten.close(), ...this.#removals]);
+    const removed = finishesWithin(clock, Math.min(msMax, REMOVE_MS_MAX), this.#forgotten.close());
+    const settled = Promise.all([disk.settled(), removed, ...this.#removals]);
     await finishesWithin(clock, Math.min(msMax, SETTLE_MS_MAX), settled);
     // It gives up calls that hang by itself, but that keeps no process alive.
     await finishesWithin(clock, SETTLE_MS_MAX, disk.close());
@@ -281,6 +287,10 @@ export class StoredFiles {
 
   #diskFor({ id }: StoredFile): DiskCache | undefined {
     return this.#leaving.has(id) ? undefined : this.#context.disk;
+  }
+
+  #spend(file: StoredFile, range?: { readonly offset: number; readonly length: number }): void {
+    if (!this.#close.signal.aborted) this.#context.disk?.spend(this.#cached(file), range);
   }
 
   async #removeForgotten(file: StoredFile): Promise<boolean> {

@@ -3,8 +3,6 @@ import { virtualClock } from '@clortho/testkit';
 import { expect, it } from 'vitest';
 import { ForgottenFiles } from '../../src/view/forgotten-files.ts';
 
-const MIB = 1024 * 1024;
-
 /** Returns files that take a millisecond each to be removed, and which of them were begun. */
 function scene(goesOn = true) {
   const [clock, removed] = [virtualClock(), [] as number[]];
@@ -14,8 +12,8 @@ function scene(goesOn = true) {
     return goesOn;
   });
   let next = 0;
-  const add = (length: number, bytes = 100): void =>
-    files.add(Array.from({ length }, () => ({ id: `${next++}`, bytes })));
+  const add = (length: number): void =>
+    files.add(Array.from({ length }, () => ({ id: `${next++}`, bytes: 100 })));
   return { clock, removed, files, add };
 }
 
@@ -43,10 +41,9 @@ it('no more of them once that is of no use', async () => {
   expect(removed).toHaveLength(4);
 });
 
-it('at once when the store closes, as far as that takes little time', async () => {
+it('at once when the store closes, the last ones first', async () => {
   const { clock, removed, files, add } = scene();
-  add(10, 300 * MIB);
-  await Promise.all([files.close(), clock.advance(1)]);
-  await clock.advance(10_000);
-  expect(removed).toEqual([7, 8, 9]);
+  add(5);
+  await Promise.all([files.close(), clock.advance(2)]);
+  expect(removed).toEqual([4, 3, 2, 1, 0]);
 });

@@ -5,6 +5,8 @@ import type { Block } from '../block/block.ts';
 export interface BlockCache {
   /** Returns a block that is there, at once. For a cache that counts misses: a reader that `willAskAgain` does so before it reads the block. */
   get(key: number, willAskAgain?: boolean): Block | undefined;
+  /** Hears that the last `get` of a block went on from the one before, and is no sign that it will be wanted again. */
+  discount?(key: number): void;
   /** Tells whether a block is there, without using it. */
   has(key: number): boolean;
   /** Tells whether a block that was missed, and weighs about so much, is worth decoding and keeping. Without this, all are. */

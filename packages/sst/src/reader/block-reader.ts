@@ -44,6 +44,9 @@ export class BlockReader {
   /** Stretches that are being read, by the block that they are read for: scans that come to it together read it once. */
   readonly #stretches = new Map<number, Flight<Stretch>>();
   #joined: JoinedReads | undefined;
+  /** Where a cursor came into a block last. */
+  #lastOrdinal = -1;
+  #lastRow = 0;
   /** What cursors have read ahead, for each other. */
   readonly held: HeldStretches = new HeldStretches();
   /** How much cursors may read at once as they move on. */
@@ -79,6 +82,14 @@ export class BlockReader {
     const cached = this.#cache?.get(this.#firstCacheKey + ordinal, true);
     if (cached !== undefined || this.#whole === undefined) return cached;
     return this.keep(ordinal, this.#whole, 0);
+  }
+
+  /** Hears at which row a cursor has come into a block. One that goes on from the last, as the pages of a scan do, makes no other use of it. */
+  noteArrival(ordinal: number, row: number, direction: 1 | -1): void {
+    if (ordinal === this.#lastOrdinal && direction * (row - this.#lastRow) > 0)
+      this.#cache?.discount?.(this.#firstCacheKey + ordinal);
+    this.#lastOrdinal = ordinal;
+    this.#lastRow = row;
   }
 
   /** Tells whether {@link resident} would return a block, without using it. */

@@ -89,6 +89,8 @@ export class SstCursor implements BlockCursor {
   #block: Block | undefined;
   #ordinal: number;
   #row = 0;
+  /** Whether it has yet to find a row there. */
+  #isNewInBlock = false;
   /** The rows of the block that are within the bounds. */
   #rowStart = 0;
   #rowEnd = 0;
@@ -475,6 +477,8 @@ export class SstCursor implements BlockCursor {
         if (block === undefined) return this.#wait(ordinal, wish);
         if (ordinal !== this.#ordinal) this.#enter(ordinal, block);
         const row = this.#visible(block, this.#find(block, wish), this.#direction);
+        if (this.#isNewInBlock) this.#blocks.noteArrival(ordinal, row, this.#direction);
+        this.#isNewInBlock = false;
         if (row >= this.#rowStart && row < this.#rowEnd) return this.#show(block, row);
       } else {
         this.blocksSkipped += 1;
@@ -574,6 +578,7 @@ export class SstCursor implements BlockCursor {
     this.#rowEnd = upper === undefined ? rows : block.lowerBound(upper, Number.POSITIVE_INFINITY);
     this.#block = block;
     this.#ordinal = ordinal;
+    this.#isNewInBlock = true;
     this.blocksRead += 1;
   }
 

@@ -105,7 +105,7 @@ export const GARBAGE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'garbage collection trusts no floor',
-    edits: [{ file: COLLECTOR, find: 'if (id < floor)', replace: "if (id < '~')" }],
+    edits: [{ file: COLLECTOR, find: 'if (id >= floor)', replace: "if (id >= '~')" }],
     runsMax: 1500,
   },
   {
