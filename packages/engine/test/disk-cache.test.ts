@@ -166,9 +166,9 @@ describe('a cache on disk', () => {
   it('keeps a store that just fits when all of it is merged', async () => {
     const scene = await newScene('compacted');
     const diskCache = { directory: scene.directory, bytesMax: 4 * MIB };
-    let written: (() => Promise<void>) | undefined;
+    let written = (): Promise<void> => Promise.resolve();
     // As in a large merge, the output is on disk before it is committed.
-    const registers = hookedRegisters(scene.registers, (call) => call === 'swap' && written?.());
+    const registers = hookedRegisters(scene.registers, (call) => call === 'swap' && written());
     await using store = await scene.open({ cacheBytes: 0, tableBytes: 0, diskCache, registers });
     written = () => writtenIn(store);
     for (let pass = 0; pass < 2; pass += 1) await expectAllRows(store);
