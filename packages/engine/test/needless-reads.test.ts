@@ -240,6 +240,17 @@ describe('a pruned scan', () => {
     expect(await rowsOf(store.scan({ prune: { mayMatch, where } }))).toHaveLength(1);
     expect(mayMatch.mock.calls.length).toBeLessThan(6 * FILES);
     expect(rounds.length).toBeLessThan(FILES / 3);
+
+    // Where the files from the twentieth on match, fewer and fewer are opened ahead.
+    const { store: other } = await newReader();
+    const isLate = (id: ValueSet): boolean =>
+      numbers(44).some((file) => [0, 1, 2].every((row) => id.mayContain(keyOf((20 + file) * ROWS + row))));
+    const late: Prune = {
+      mayMatch: ({ id }) => id === undefined || isLate(id as ValueSet),
+      where: ({ key }) => text(key)?.endsWith('00') === true,
+    };
+    expect(await rowsOf(other.scan({ prune: late, limit: 12 }))).toHaveLength(12);
+    expect((await other.stats()).openFiles.loads).toBeLessThan(42);
   });
 
   it.each([0, 3])(

@@ -48,3 +48,16 @@ it('what is left of a file is as that was, in a shard that is split off as well'
   expect(mergedAfter('x:a-d', 'x:a-d y:d-e', '*x:b-d y:d-e z:e-f')).toEqual([30, 10, 10, 20, 30]);
   expect(mergedAfter('x:b-d', '*x:a-d')).toEqual([20, 20, 20, 20, 20]);
 });
+
+it('where several shards were split at once, nothing tells which a new one comes from', () => {
+  const lineages = new Lineages();
+  const files = { ...NO_FILES, current: [fileOf('x:a-d')] };
+  const viewOf = (upper: number, ...shards: number[]): StoreView =>
+    ({
+      shards: shards.map((shard) => ({ head: { shard, upper }, files: new Map([[0, { ...files }]]) })),
+    }) as unknown as StoreView;
+  const [before, after] = [viewOf(10, 0, 1), viewOf(20, 2, 3, 4, 5)];
+  lineages.follow(viewOf(0), before);
+  lineages.follow(before, after);
+  expect(lineages.mergedUpTo(after.shards[0]?.files.get(0) ?? NO_FILES, encodeUtf8('b'))).toBe(20);
+});
