@@ -50,6 +50,7 @@ export {
 } from './key-interval.ts';
 export { LatencyHistogram, type LatencySummary } from './latency-histogram.ts';
 export { type Limiter, limiter } from './limiter.ts';
+export { copyInTurns, Pace } from './pace.ts';
 export { partitionPoint } from './partition-point.ts';
 export { CopyPool, pooledCopy } from './pooled-copy.ts';
 export { isPortableKey, isPortableText, notPortable } from './portable.ts';
@@ -68,7 +69,7 @@ export {
   mayFindKeysSoon,
 } from './sdk-credentials.ts';
 export { Slabs } from './slabs.ts';
-export { allSteps, eachInSteps, type Steps } from './steps.ts';
+export { allSteps, eachInSteps, type Steps, sortedInSteps } from './steps.ts';
 export { checkDescriptors, THREAD_CODE_MIB } from './thread-room.ts';
 export { endTricklingAnswers, type RequestHandler } from './trickling.ts';
 export { unfilledMemory } from './unfilled-memory.ts';

@@ -29,3 +29,25 @@ function eachWithin<T>(
 ): void {
   for (let index = from; index < to; index += 1) each(items[index] as T, index);
 }
+
+/** So many items are sorted in a step: that takes as many comparisons as to merge ten times as many. */
+const SORTED_AT_ONCE = 512;
+
+/** Returns the items in a stable `order`, which takes a fraction of a microsecond. Up to 512 are one step. The items are borrowed until the last. */
+export function* sortedInSteps<T>(items: readonly T[], order: (left: T, right: T) => number): Steps<T[]> {
+  if (items.length <= SORTED_AT_ONCE) return items.toSorted(order);
+  const half = items.length >>> 1;
+  const left = yield* sortedInSteps(items.slice(0, half), order);
+  yield;
+  const right = yield* sortedInSteps(items.slice(half), order);
+  yield;
+  let [inLeft, inRight] = [0, 0];
+  const merged: T[] = [];
+  yield* eachInSteps(items, () => {
+    const isLeft =
+      inRight === right.length ||
+      (inLeft < left.length && order(left[inLeft] as T, right[inRight] as T) <= 0);
+    merged.push((isLeft ? left[inLeft++] : right[inRight++]) as T);
+  });
+  return merged;
+}

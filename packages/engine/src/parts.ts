@@ -11,6 +11,7 @@ import {
   type Clock,
   ClorthoError,
   isClorthoError,
+  Pace,
   throwIfAborted,
   withEither,
 } from '@clortho/base';
@@ -34,7 +35,6 @@ import { EVERYTHING, TimeCloser } from './maintenance/time-closer.ts';
 import type { Metrics } from './metrics/metrics.ts';
 import type { Backends } from './open/backends.ts';
 import type { OpenOptions } from './options.ts';
-import { Pace } from './pace.ts';
 import { KnownFolds } from './read/known-folds.ts';
 import { KnownGaps } from './read/known-gaps.ts';
 import { KnownRows } from './read/known-rows.ts';

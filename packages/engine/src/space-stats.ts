@@ -5,7 +5,7 @@
  *     horizon          ─────────────────────|──────▶      ended at or below it: no read from the horizon on needs it
  *     pin                       ^                         falls between: this snapshot holds it, else it may go
  */
-import type { Steps } from '@clortho/base';
+import { eachInSteps, type Steps } from '@clortho/base';
 import { droppableBefore, type FileEntry, type Pin, type ShardState } from '@clortho/manifest';
 
 /** Bytes of live files by what needs them most; files, not rows, are told apart, and each counts once, however many shards have a part of it. */
@@ -47,15 +47,15 @@ export function* spaceStats(
       all.flatMap(([shard, timestamp]) => (shard === head.shard ? [{ id, timestamp }] : [])),
     );
     for (const [family, tree] of files) {
-      for (const { id, bytes } of [...tree.delta, ...tree.current]) live.set(id, bytes);
+      yield* eachInSteps(tree.delta.concat(tree.current), ({ id, bytes }) => live.set(id, bytes));
       const horizon = droppableBefore(head, family);
-      for (const file of tree.history) {
+      yield* eachInSteps(tree.history, (file) => {
         const isReadable = file.maxEndTimestamp > horizon || isKept(family);
         const holders = isReadable ? [] : holdersOf(file, times);
         if (isReadable) history.set(file.id, file.bytes);
         else if (holders.length === 0) garbage.set(file.id, file.bytes);
         for (const pin of holders) held.set(pin, (held.get(pin) ?? new Map()).set(file.id, file.bytes));
-      }
+      });
       yield;
     }
   }

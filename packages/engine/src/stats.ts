@@ -1,5 +1,5 @@
 /** What a store tells about itself: its tree, its caches, its requests. */
-import { copyBytes, EMPTY_BYTES, type Steps } from '@clortho/base';
+import { copyBytes, EMPTY_BYTES, eachInSteps, type Steps } from '@clortho/base';
 import type { DiskCacheStats, RowCacheStats } from '@clortho/block-cache';
 import {
   type FamilyFiles,
@@ -130,9 +130,10 @@ export function* treeStats(
     const own: FamilyStats[] = [];
     for (const { record } of families) {
       const tree = files.get(record.number) ?? NO_FILES;
-      own.push(familyStats(record, horizonOf(head, record.number), tree));
-      for (const tier of TIERS) tallies[tier].add(tree[tier]);
-      live.add(tree.delta).add(tree.current);
+      own.push(yield* familyStats(record, horizonOf(head, record.number), tree));
+      for (const tier of TIERS) yield* tallies[tier].add(tree[tier]);
+      yield* live.add(tree.delta);
+      yield* live.add(tree.current);
       yield;
     }
     const [lower = EMPTY_BYTES, upper] = [map.splits[position - 1], map.splits[position]];
@@ -163,18 +164,18 @@ export function* treeStats(
   };
 }
 
-function familyStats(
+function* familyStats(
   { name, kind }: FamilyRecord,
   horizon: number,
   { delta, current, history }: FamilyFiles,
-): FamilyStats {
+): Steps<FamilyStats> {
   return {
     family: name,
     kind,
     horizon,
-    delta: { runs: new Set(delta.map(({ run }) => run)).size, ...new Tally().add(delta).sums },
-    current: { runs: Math.min(1, current.length), ...new Tally().add(current).sums },
-    history: { runs: Math.min(1, history.length), ...new Tally().add(history).sums },
+    delta: { runs: new Set(delta.map(({ run }) => run)).size, ...(yield* new Tally().add(delta)) },
+    current: { runs: Math.min(1, current.length), ...(yield* new Tally().add(current)) },
+    history: { runs: Math.min(1, history.length), ...(yield* new Tally().add(history)) },
     entries: [...delta, ...current, ...history].map(withHiddenContent),
   };
 }
@@ -193,7 +194,7 @@ function* pendingIn(shards: readonly ShardState[]): Steps<Debt> {
     const debt = debtOf(delta);
     runs += debt.runs;
     contentBytes += debt.contentBytes;
-    unmerged.add(delta.filter(({ level }) => level === 0));
+    yield* unmerged.add(delta.filter(({ level }) => level === 0));
     yield;
   }
   return { runs, bytes: unmerged.sums.bytes, contentBytes };
@@ -204,14 +205,15 @@ class Tally {
   readonly sums = { files: 0, bytes: 0, rows: 0 };
   readonly #ids = new Set<string>();
 
-  add(files: readonly FileEntry[]): this {
+  /** Comes to the sums so far. */
+  *add(files: readonly FileEntry[]): Steps<Omit<TierStats, 'runs'>> {
     const { sums } = this;
-    for (const { id, bytes, rows } of files) {
-      if (this.#ids.add(id).size === sums.files) continue;
+    yield* eachInSteps(files, ({ id, bytes, rows }) => {
+      if (this.#ids.add(id).size === sums.files) return;
       sums.files += 1;
       sums.bytes += bytes;
       sums.rows += rows;
-    }
-    return this;
+    });
+    return sums;
   }
 }

@@ -8,18 +8,21 @@
  * - A decoded head covers each of its versions once: by a segment or by an edit of its tail.
  */
 import {
+  allSteps,
   ClorthoError,
   invariant,
   isClorthoError,
   isPortableKey,
   isPortableText,
   notPortable,
+  type Steps,
 } from '@clortho/base';
 import type { Edit } from './edit.ts';
 import { FieldReader } from './fields.ts';
 import { type FileEntry, type FileReference, TIERS } from './file-entry.ts';
 import type { Head, HeadState } from './head.ts';
-import { decodeRecord, encodeBody, encodeListRecord, encodeRecord, type RecordKind } from './record.ts';
+import { arrayHeader, encodeBody, encodeList, encodeValues, ValueReader } from './message-pack.ts';
+import { decodeRecord, encodeListRecord, type RecordKind, seal, unreadable, unseal } from './record.ts';
 import type { Segment, SegmentReference } from './segment.ts';
 
 /** A shard's head register. */
@@ -33,6 +36,7 @@ export const SEGMENT_RECORD: RecordKind = {
 };
 
 const STATES: readonly HeadState[] = ['open', 'sealed'];
+const SEGMENT_FIELDS = 7;
 /** Of a file without content. */
 const FILE_FIELDS = 17;
 const FAMILY_NUMBER = /^(?:0|[1-9][0-9]{0,14})$/;
@@ -134,36 +138,55 @@ function unpackHead(values: unknown, name: string): Head {
 
 /** Returns the bytes of a segment, owned by the caller. */
 export function encodeSegment(store: string, shard: number, segment: Segment): Uint8Array {
-  return encodeRecord(leastVersion(SEGMENT_RECORD, [segment]), [
-    store,
-    shard,
-    segment.from,
-    segment.to,
-    segment.added.map(packFile),
-    segment.removed.map(packReference),
-    segment.tokens,
+  return allSteps(encodeSegmentInSteps(store, shard, segment));
+}
+
+/** As {@link encodeSegment}, in steps. */
+export function* encodeSegmentInSteps(store: string, shard: number, segment: Segment): Steps<Uint8Array> {
+  const added = yield* encodeList(segment.added, packFile);
+  const removed = yield* encodeList(segment.removed, packReference);
+  return seal(leastVersion(SEGMENT_RECORD, [segment]), [
+    arrayHeader(SEGMENT_FIELDS),
+    encodeValues([store, shard, segment.from, segment.to]),
+    ...added,
+    ...removed,
+    encodeBody(segment.tokens),
   ]);
 }
 
+/** A segment, and which store and shard it is of. */
+export interface DecodedSegment {
+  readonly store: string;
+  readonly shard: number;
+  readonly segment: Segment;
+}
+
 /**
- * Returns the segment that `bytes` hold, and which store and shard it is of.
+ * Returns the segment that `bytes` hold.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`; see {@link decodeRecord}.
  */
-export function decodeSegment(
-  bytes: Uint8Array,
-  name: string,
-): { readonly store: string; readonly shard: number; readonly segment: Segment } {
-  const fields = new FieldReader(decodeRecord(SEGMENT_RECORD, bytes, name), 7, name);
+export function decodeSegment(bytes: Uint8Array, name: string): DecodedSegment {
+  return allSteps(decodeSegmentInSteps(bytes, name));
+}
+
+/** As {@link decodeSegment}, in steps; `bytes` are borrowed until the last. */
+export function* decodeSegmentInSteps(bytes: Uint8Array, name: string): Steps<DecodedSegment> {
+  const body = new ValueReader(unseal(SEGMENT_RECORD, bytes, name), (cause) =>
+    unreadable(SEGMENT_RECORD, name, cause),
+  );
+  body.enter(SEGMENT_FIELDS);
+  const fields = new FieldReader(body.values(4), 4, name);
   const store = fields.text();
   const shard = fields.integer();
   const segment = {
     from: fields.integer(),
     to: fields.integer(),
-    added: fields.list((value) => unpackFile(value, name)),
-    removed: fields.list((value) => unpackReference(value, name)),
-    tokens: fields.texts(),
+    added: yield* body.list((value) => unpackFile(value, name)),
+    removed: yield* body.list((value) => unpackReference(value, name)),
+    tokens: new FieldReader(body.values(1), 1, name).texts(),
   };
+  body.end();
   if (segment.to <= segment.from || segment.tokens.length > segment.to - segment.from) {
     throw new ClorthoError('CLORTHO_CORRUPT', `segment covers no versions: at=${name} to=${segment.to}`);
   }

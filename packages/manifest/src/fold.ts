@@ -8,10 +8,12 @@
  *   heads of a store are read in one call. What folding cannot shorten, such as horizons, does not count, or a head that has many would
  *   be folded by every change; nor does the content of files, which whoever adds it keeps within bounds.
  */
+import type { Clock } from '@clortho/base';
 import { REGISTER_BYTES_MAX } from '@clortho/registers';
 import { encodedEditBytes } from './codec.ts';
 import { contentBytesOf, type Edit } from './edit.ts';
 import type { Head } from './head.ts';
+import { inTurns } from './in-turns.ts';
 import { composeSegments, type Segment, type SegmentReference, segmentOf, segmentSize } from './segment.ts';
 
 /** A tail of so many edits is folded. */
@@ -76,6 +78,7 @@ export function isLargeEdit(edit: Edit): boolean {
  * `load` returns the content of a segment; what it throws is passed on.
  */
 export async function planFold(
+  clock: Clock,
   head: Head,
   load: (reference: SegmentReference) => Promise<Segment>,
 ): Promise<Fold> {
@@ -86,7 +89,7 @@ export async function planFold(
     last !== undefined && last.size <= 2 * segmentSize(segment);
     last = kept.at(-1)
   ) {
-    segment = composeSegments(await load(last), segment);
+    segment = await inTurns(clock, composeSegments(await load(last), segment));
     kept.pop();
   }
   return { segment, kept };

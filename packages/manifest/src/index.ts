@@ -1,6 +1,7 @@
 /** The public names of `@clortho/manifest`. */
 export { BackgroundFolds } from './background-folds.ts';
 export {
+  type DecodedSegment,
   decodeHead,
   decodeSegment,
   encodeHead,
@@ -35,7 +36,7 @@ export {
   initialHead,
   settledTimestamp,
 } from './head.ts';
-export type { ManifestContext } from './manifest-context.ts';
+export type { LoadContext, ManifestContext } from './manifest-context.ts';
 export { onceMoreIfDamaged } from './once-more.ts';
 export {
   decodePinObject,

@@ -20,3 +20,6 @@ export interface ManifestContext {
   /** With this, of `uploadHedge`, an upload that is not answered is made again under another id. */
   readonly uploads?: Hedge | undefined;
 }
+
+/** What loading checkpoints needs: a large one is decoded in turns of the event loop, by the clock. */
+export type LoadContext = Pick<ManifestContext, 'objects' | 'clock'>;

@@ -13,10 +13,11 @@
  */
 import { ClorthoError, isClorthoError, type Random } from '@clortho/base';
 import type { Folded } from './background-folds.ts';
-import { checkReadable, encodeHead, encodeSegment } from './codec.ts';
+import { checkReadable, encodeHead, encodeSegmentInSteps } from './codec.ts';
 import { type Edit, withoutContent } from './edit.ts';
 import { fitsUnfolded, fitsWhileFolded, isLargeEdit, needsFold, planFold } from './fold.ts';
 import { advanceHead, type Head, type HeadPatch } from './head.ts';
+import { inTurns } from './in-turns.ts';
 import type { ManifestContext } from './manifest-context.ts';
 import { segmentKey, segmentSize } from './segment.ts';
 import { applyChange, type ShardFiles } from './shard-files.ts';
@@ -166,10 +167,10 @@ async function foldTail(
   version: number,
   signal?: AbortSignal,
 ): Promise<Folded> {
-  const { segment, kept } = await planFold(head, (reference) =>
-    loadSegment(context.objects, head, reference, signal),
+  const { segment, kept } = await planFold(context.clock, head, (reference) =>
+    loadSegment(context, head, reference, signal),
   ).catch((error: unknown) => explainVanished(context, head.shard, version, error, signal));
-  const bytes = encodeSegment(head.store, head.shard, segment);
+  const bytes = await inTurns(context.clock, encodeSegmentInSteps(head.store, head.shard, segment), signal);
   const id = await uploadObject(
     context,
     { id: context.ids.mint(head.gcFloor), keyOf: segmentKey, bytes },

@@ -19,7 +19,7 @@ const RELOADS_MAX = 8;
  *   `CLORTHO_UNAVAILABLE` if segments vanished again and again; `CLORTHO_INVALID` for more shards than registers are read in one call; whatever registers and objects throw.
  */
 export async function readStates(
-  context: Pick<ManifestContext, 'objects' | 'registers'>,
+  context: Pick<ManifestContext, 'objects' | 'registers' | 'clock'>,
   store: string,
   shards: readonly number[],
   known: readonly (ShardState | undefined)[] = [],
@@ -41,13 +41,13 @@ export async function readStates(
 }
 
 async function readCut(
-  { objects, registers }: Pick<ManifestContext, 'objects' | 'registers'>,
+  context: Pick<ManifestContext, 'objects' | 'registers' | 'clock'>,
   store: string,
   shards: readonly number[],
   known: readonly (ShardState | undefined)[],
   signal: AbortSignal | undefined,
 ): Promise<ShardState[]> {
-  const heads = await registers.read(shards.map(headKey), { signal });
+  const heads = await context.registers.read(shards.map(headKey), { signal });
   return Promise.all(
     shards.map(async (shard, index) => {
       const register = heads[index];
@@ -56,7 +56,7 @@ async function readCut(
       }
       const state = known[index];
       if (state !== undefined && state.head.version === register.version) return state;
-      return loadState(objects, { store, shard, version: register.version }, register.value, state, signal);
+      return loadState(context, { store, shard, version: register.version }, register.value, state, signal);
     }),
   );
 }

@@ -11,7 +11,7 @@
  * - A record of another kind, an unknown version or with a wrong checksum is never decoded.
  */
 import { ClorthoError, checksum } from '@clortho/base';
-import { Packr } from 'msgpackr';
+import { arrayHeader, packr } from './message-pack.ts';
 
 /** A kind of record: the four characters of its magic, and the format version that this code writes. */
 export interface RecordKind {
@@ -24,20 +24,6 @@ export interface RecordKind {
 }
 
 const HEADER_BYTES = 9;
-/** MessagePack: an array of up to 15 items begins with this byte plus their number; one of up to 65,535 with ARRAY_16. */
-const FIXARRAY = 0x90;
-const ARRAY_16 = 0xdc;
-const packr = new Packr({
-  useRecords: false,
-  mapsAsObjects: true,
-  int64AsType: 'number',
-  variableMapSize: true,
-});
-
-/** Returns one MessagePack value as it stands in a record, owned by the caller. */
-export function encodeBody(value: unknown): Uint8Array {
-  return new Uint8Array(packr.pack(value));
-}
 
 /** Returns the bytes of a record, owned by the caller. */
 export function encodeRecord(kind: RecordKind, body: unknown): Uint8Array {
@@ -51,11 +37,12 @@ export function encodeListRecord(
   list: readonly Uint8Array[],
 ): Uint8Array {
   const packed = packr.pack(fields);
-  packed[0] = FIXARRAY + fields.length + 1;
+  packed.set(arrayHeader(fields.length + 1));
   return seal(kind, [packed, arrayHeader(list.length), ...list]);
 }
 
-function seal({ magic, version }: RecordKind, body: readonly Uint8Array[]): Uint8Array {
+/** Returns the bytes of a record whose body is encoded, in parts. */
+export function seal({ magic, version }: RecordKind, body: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(HEADER_BYTES + body.reduce((sum, part) => sum + part.length, 0));
   for (let index = 0; index < 4; index += 1) bytes[index] = magic.charCodeAt(index);
   bytes[4] = version;
@@ -75,6 +62,16 @@ function seal({ magic, version }: RecordKind, body: readonly Uint8Array[]): Uint
  *   format is newer. `name` says in the message where the bytes came from.
  */
 export function decodeRecord(kind: RecordKind, bytes: Uint8Array, name: string): unknown {
+  const body = unseal(kind, bytes, name);
+  try {
+    return packr.unpack(body);
+  } catch (cause) {
+    throw unreadable(kind, name, cause);
+  }
+}
+
+/** Returns the encoded body of a record, as a view; throws as {@link decodeRecord}. */
+export function unseal(kind: RecordKind, bytes: Uint8Array, name: string): Uint8Array {
   if (bytes.length < HEADER_BYTES) throw corrupt(kind, name, `length=${bytes.length}`);
   const magic = String.fromCharCode(...bytes.subarray(0, 4));
   if (magic !== kind.magic) throw corrupt(kind, name, `magic=${JSON.stringify(magic)}`);
@@ -87,22 +84,17 @@ export function decodeRecord(kind: RecordKind, bytes: Uint8Array, name: string):
       `${kind.name} has another format, upgrade to read it: at=${name} found=${version} supported=${kind.version}`,
     );
   }
-  try {
-    return packr.unpack(bytes.subarray(HEADER_BYTES));
-  } catch (cause) {
-    throw new ClorthoError('CLORTHO_CORRUPT', `${kind.name} is not readable: at=${name}`, { cause });
-  }
+  return bytes.subarray(HEADER_BYTES);
+}
+
+/** Returns the error for a body that has its checksum, and is not what it should be. */
+export function unreadable(kind: RecordKind, name: string, cause?: unknown): ClorthoError {
+  return new ClorthoError('CLORTHO_CORRUPT', `${kind.name} is not readable: at=${name}`, { cause });
 }
 
 /** Returns the format version that a record says it has. */
 export function recordVersion(bytes: Uint8Array): number {
   return bytes[4] ?? 0;
-}
-
-function arrayHeader(length: number): Uint8Array {
-  return length < 16
-    ? Uint8Array.of(FIXARRAY + length)
-    : Uint8Array.of(ARRAY_16, Math.floor(length / 256), length % 256);
 }
 
 function recordChecksum(bytes: Uint8Array): number {

@@ -13,9 +13,10 @@
  * - `removed` names only files that were live before the segment; `added` only files still live after it.
  * - `tokens` are those of the last versions of the segment, at most {@link TOKEN_WINDOW}, the newest last.
  */
-import { invariant } from '@clortho/base';
+import { allSteps, eachInSteps, invariant, type Steps } from '@clortho/base';
 import type { Edit } from './edit.ts';
 import type { FileEntry, FileReference } from './file-entry.ts';
+import type { FileChange } from './shard-files.ts';
 
 /** How many tokens a checkpoint remembers for writers that lost a reply. */
 export const TOKEN_WINDOW = 4096;
@@ -45,34 +46,41 @@ export function segmentKey(id: string): string {
 
 /** Returns the segment of consecutive edits, the first of which made version `from + 1`. */
 export function segmentOf(from: number, edits: readonly Edit[]): Segment {
-  const { added, removed } = netChange(edits);
+  const { added, removed } = allSteps(netChange(edits));
   const tokens = edits.slice(-TOKEN_WINDOW).map((edit) => edit.token);
   return { from, to: from + edits.length, added, removed, tokens };
 }
 
 /** Returns the net effect of two adjacent segments. */
-export function composeSegments(older: Segment, newer: Segment): Segment {
+export function* composeSegments(older: Segment, newer: Segment): Steps<Segment> {
   invariant(older.to === newer.from, 'composed segments are adjacent', newer.from);
-  const { added, removed } = netChange([older, newer]);
+  const { added, removed } = yield* netChange([older, newer]);
   const tokens = [...older.tokens, ...newer.tokens].slice(-TOKEN_WINDOW);
   return { from: older.from, to: newer.to, added, removed, tokens };
 }
 
 /** Returns what changes in a row come to. A removed file goes with all its parts. */
-function netChange(
-  changes: readonly Pick<Segment, 'added' | 'removed'>[],
-): Pick<Segment, 'added' | 'removed'> {
-  const added = new Map<string, FileEntry[]>();
+function* netChange(changes: readonly FileChange[]): Steps<FileChange> {
+  const added: FileEntry[] = [];
   const removed: FileReference[] = [];
+  /** By id: what was added before this place is gone. */
+  const goneBefore = new Map<string, number>();
+  const isAdded = new Set<string>();
   for (const change of changes) {
-    for (const file of change.removed) if (!added.delete(file.id)) removed.push(file);
-    for (const file of change.added) {
-      const parts = added.get(file.id);
-      if (parts === undefined) added.set(file.id, [file]);
-      else parts.push(file);
-    }
+    yield* eachInSteps(change.removed, (file) => {
+      if (isAdded.delete(file.id)) goneBefore.set(file.id, added.length);
+      else removed.push(file);
+    });
+    yield* eachInSteps(change.added, (file) => {
+      isAdded.add(file.id);
+      added.push(file);
+    });
   }
-  return { added: [...added.values()].flat(), removed };
+  const live: FileEntry[] = [];
+  yield* eachInSteps(added, (file, place) => {
+    if (place >= (goneBefore.get(file.id) ?? 0)) live.push(file);
+  });
+  return { added: live, removed };
 }
 
 /** Returns the weight that decides when segments are merged: entries, and tokens at their share of the bytes. */

@@ -16,7 +16,7 @@ import { ClorthoError } from '@clortho/base';
 import type { Register } from '@clortho/registers';
 import { decodeHead } from './codec.ts';
 import { type Head, mayFollow, tailToken } from './head.ts';
-import type { ManifestContext } from './manifest-context.ts';
+import type { LoadContext, ManifestContext } from './manifest-context.ts';
 import type { PreparedChange } from './prepare-change.ts';
 import { tokenAt } from './segment.ts';
 import { headKey, loadSegment, VanishedSegment } from './shard-state.ts';
@@ -34,7 +34,7 @@ export type Verdict = 'applied' | 'lost' | 'undecided';
  * @throws {ClorthoError} `CLORTHO_OUTCOME_UNKNOWN` if no head that moved can tell any more; whatever reading registers and segments throws.
  */
 export async function settle(
-  context: Pick<ManifestContext, 'objects' | 'registers'>,
+  context: Pick<ManifestContext, 'objects' | 'registers' | 'clock'>,
   prepared: readonly PreparedChange[],
   refused: boolean,
   seen: readonly (Register | undefined)[] = [],
@@ -75,16 +75,12 @@ function headIn(register: Register): Head {
   );
 }
 
-async function tokenOf(
-  { objects }: Pick<ManifestContext, 'objects'>,
-  head: Head,
-  version: number,
-): Promise<string | undefined> {
+async function tokenOf(context: LoadContext, head: Head, version: number): Promise<string | undefined> {
   if (version > head.version - head.tail.length) return tailToken(head, version);
   const reference = head.segments.find((segment) => version > segment.from && version <= segment.to);
   if (reference === undefined) return undefined;
   try {
-    return tokenAt(await loadSegment(objects, head, reference), version);
+    return tokenAt(await loadSegment(context, head, reference), version);
   } catch (error) {
     // An open head read again names another segment; a sealed one never changes, and garbage collection took its own.
     if (error instanceof VanishedSegment && head.state === 'sealed') return undefined;

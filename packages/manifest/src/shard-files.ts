@@ -10,7 +10,7 @@
  * - Applying an edit shares every array that the edit does not touch: a commit costs the size of one delta tier,
  *   not of the shard.
  */
-import { ClorthoError, compareBytes } from '@clortho/base';
+import { allSteps, ClorthoError, compareBytes, eachInSteps, type Steps, sortedInSteps } from '@clortho/base';
 import { boundsOverlap } from './clip-file.ts';
 import type { Edit } from './edit.ts';
 import type { FileEntry, FileReference, Tier } from './file-entry.ts';
@@ -37,10 +37,15 @@ export type FileChange = Pick<Edit, 'added' | 'removed'>;
  * @throws {ClorthoError} `CLORTHO_CORRUPT` if the change removes a file that is not there or adds one that is.
  */
 export function applyChange(files: ShardFiles, change: FileChange): ShardFiles {
+  return allSteps(applyChangeInSteps(files, change));
+}
+
+/** As {@link applyChange}, in steps. */
+export function* applyChangeInSteps(files: ShardFiles, change: FileChange): Steps<ShardFiles> {
   const next = new Map(files);
-  for (const [family, tiers] of groupByPlace(change)) {
+  for (const [family, tiers] of yield* groupByPlace(change)) {
     const tree: Record<Tier, readonly FileEntry[]> = { ...(next.get(family) ?? NO_FILES) };
-    for (const [tier, place] of tiers) tree[tier] = changeTier(tree[tier], place, ORDER[tier]);
+    for (const [tier, place] of tiers) tree[tier] = yield* changeTier(tree[tier], place, ORDER[tier]);
     if (tree.delta.length + tree.current.length + tree.history.length === 0) next.delete(family);
     else next.set(family, tree);
   }
@@ -57,7 +62,9 @@ export function* allFiles(files: ShardFiles): Generator<FileEntry> {
 }
 
 interface PlaceChange {
-  readonly added: Map<string, FileEntry[]>;
+  readonly added: FileEntry[];
+  /** Those that are added, by id. */
+  readonly parts: Map<string, FileEntry[]>;
   readonly removed: Set<string>;
 }
 
@@ -74,26 +81,27 @@ const byRun: Order = (left, right) => right.run - left.run || byBounds(left, rig
 const ORDER: Readonly<Record<Tier, Order>> = { delta: byRun, current: byBounds, history: byBounds };
 
 /** Merges what is kept of a sorted tier with what is added: comparisons for the added files only. */
-function changeTier(tier: readonly FileEntry[], { added, removed }: PlaceChange, order: Order): FileEntry[] {
+function* changeTier(
+  tier: readonly FileEntry[],
+  { added, parts, removed }: PlaceChange,
+  order: Order,
+): Steps<FileEntry[]> {
   const kept: FileEntry[] = [];
   const missing = new Set(removed);
-  for (const file of tier) {
-    if (removed.has(file.id)) {
-      missing.delete(file.id);
-      continue;
-    }
-    if (added.has(file.id)) throw misfit('adds a file that is live', file.id);
-    kept.push(file);
-  }
+  yield* eachInSteps(tier, (file) => {
+    if (removed.has(file.id)) missing.delete(file.id);
+    else if (parts.has(file.id)) throw misfit('adds a file that is live', file.id);
+    else kept.push(file);
+  });
   for (const id of missing) throw misfit('removes a file that is not live', id);
-  if (added.size === 0) return kept;
+  if (added.length === 0) return kept;
   const merged: FileEntry[] = [];
   let start = 0;
-  for (const file of [...added.values()].flat().sort(order)) {
+  yield* eachInSteps(yield* sortedInSteps(added, order), (file) => {
     const end = positionAbove(kept, file, start, order);
     for (; start < end; start += 1) merged.push(kept[start] as FileEntry);
     merged.push(file);
-  }
+  });
   for (; start < kept.length; start += 1) merged.push(kept[start] as FileEntry);
   return merged;
 }
@@ -110,27 +118,28 @@ function positionAbove(files: readonly FileEntry[], file: FileEntry, start: numb
   return low;
 }
 
-function groupByPlace(change: FileChange): Map<number, Map<Tier, PlaceChange>> {
+function* groupByPlace(change: FileChange): Steps<Map<number, Map<Tier, PlaceChange>>> {
   const families = new Map<number, Map<Tier, PlaceChange>>();
   const placeOf = ({ family, tier }: FileReference): PlaceChange => {
     const tiers = families.get(family) ?? new Map<Tier, PlaceChange>();
     families.set(family, tiers);
-    const place: PlaceChange = tiers.get(tier) ?? { added: new Map(), removed: new Set() };
+    const place: PlaceChange = tiers.get(tier) ?? { added: [], parts: new Map(), removed: new Set() };
     tiers.set(tier, place);
     return place;
   };
-  for (const file of change.added) {
-    const { added } = placeOf(file);
-    const parts = added.get(file.id);
-    if (parts === undefined) added.set(file.id, [file]);
-    else if (parts.some((part) => boundsOverlap(part, file))) throw misfit('adds a file twice', file.id);
-    else parts.push(file);
-  }
-  for (const reference of change.removed) {
+  yield* eachInSteps(change.added, (file) => {
+    const { added, parts } = placeOf(file);
+    const others = parts.get(file.id);
+    if (others === undefined) parts.set(file.id, [file]);
+    else if (others.some((part) => boundsOverlap(part, file))) throw misfit('adds a file twice', file.id);
+    else others.push(file);
+    added.push(file);
+  });
+  yield* eachInSteps(change.removed, (reference) => {
     const { removed } = placeOf(reference);
     if (removed.has(reference.id)) throw misfit('removes a file twice', reference.id);
     removed.add(reference.id);
-  }
+  });
   return families;
 }
 

@@ -9,13 +9,15 @@
  * - `folded` holds only what is known without asking: a head that moved far is loaded from the newest segment that
  *   it has in common with the known one, so that following a shard costs what changed, not what is there.
  */
-import { ClorthoError, isClorthoError } from '@clortho/base';
-import type { ObjectStore } from '@clortho/object-store';
-import { decodeHead, decodeSegment } from './codec.ts';
+import { ClorthoError, isClorthoError, type Steps } from '@clortho/base';
+import { decodeHead, decodeSegmentInSteps } from './codec.ts';
+import type { Edit } from './edit.ts';
 import type { Head } from './head.ts';
+import { inTurns } from './in-turns.ts';
+import type { LoadContext } from './manifest-context.ts';
 import { onceMoreIfDamaged } from './once-more.ts';
 import { type Segment, type SegmentReference, segmentKey } from './segment.ts';
-import { applyChange, type ShardFiles } from './shard-files.ts';
+import { applyChangeInSteps, type ShardFiles } from './shard-files.ts';
 
 /** A shard at one version. */
 export interface ShardState {
@@ -67,7 +69,7 @@ const SEGMENT_LANE = 'manifest';
  *   `known`, or names a segment that is missing or damaged; `CLORTHO_UNSUPPORTED` if its format is newer.
  */
 export async function loadState(
-  objects: ObjectStore,
+  context: LoadContext,
   expected: ExpectedHead,
   bytes: Uint8Array,
   known: ShardState | undefined,
@@ -78,13 +80,13 @@ export async function loadState(
     const facts = `at=${headKey(expected.shard)} version=${head.version}`;
     throw new ClorthoError('CLORTHO_CORRUPT', `head went back: ${facts}`);
   }
-  const folded = foldedBefore(head, known);
+  const folded = await inTurns(context.clock, foldedBefore(head, known), signal);
   if (known !== undefined && known.head.version >= tailStart(head)) {
     const missed = head.tail.slice(head.tail.length - (head.version - known.head.version));
-    return { head, headBytes: bytes.length, files: missed.reduce(applyChange, known.files), folded };
+    const files = await inTurns(context.clock, applyEdits(known.files, missed), signal);
+    return { head, headBytes: bytes.length, files, folded };
   }
-  const start = await loadFolded(objects, head, folded, signal);
-  return { head, headBytes: bytes.length, files: head.tail.reduce(applyChange, start), folded };
+  return { head, headBytes: bytes.length, files: await loadFiles(context, head, folded, signal), folded };
 }
 
 /**
@@ -94,7 +96,7 @@ export async function loadState(
  * @throws {ClorthoError} from that function, as {@link loadState}.
  */
 export function pinnedStateLoader(
-  objects: ObjectStore,
+  context: LoadContext,
 ): (expected: ExpectedHead, bytes: Uint8Array, signal?: AbortSignal) => Promise<ShardState> {
   const lasts = new Map<number, ShardState>();
   return async (expected, bytes, signal) => {
@@ -106,8 +108,12 @@ export function pinnedStateLoader(
       if (files === undefined || other?.id !== id || other.from !== from || other.to !== to) break;
       folded.set(id, files);
     }
-    const start = await loadFolded(objects, head, folded, signal);
-    const state = { head, headBytes: bytes.length, files: head.tail.reduce(applyChange, start), folded };
+    const state = {
+      head,
+      headBytes: bytes.length,
+      files: await loadFiles(context, head, folded, signal),
+      folded,
+    };
     lasts.set(head.shard, state);
     return state;
   };
@@ -137,16 +143,16 @@ function expectedHead(bytes: Uint8Array, expected: ExpectedHead): Head {
  * @throws {ClorthoError} `CLORTHO_CORRUPT` if the object is missing, damaged, or not the one referred to.
  */
 export async function loadSegment(
-  objects: ObjectStore,
+  context: LoadContext,
   head: Head,
   reference: SegmentReference,
   signal?: AbortSignal,
 ): Promise<Segment> {
-  return onceMoreIfDamaged(() => fetchSegment(objects, head, reference, signal));
+  return onceMoreIfDamaged(() => fetchSegment(context, head, reference, signal));
 }
 
 async function fetchSegment(
-  objects: ObjectStore,
+  { objects, clock }: LoadContext,
   head: Head,
   reference: SegmentReference,
   signal: AbortSignal | undefined,
@@ -155,7 +161,7 @@ async function fetchSegment(
   const bytes = await objects.get(key, { signal, lane: SEGMENT_LANE }).catch((cause: unknown) => {
     throw isClorthoError(cause, 'CLORTHO_NOT_FOUND') ? new VanishedSegment(key, cause) : cause;
   });
-  const { store, shard, segment } = decodeSegment(bytes, key);
+  const { store, shard, segment } = await inTurns(clock, decodeSegmentInSteps(bytes, key), signal);
   const matches =
     store === head.store &&
     shard === head.shard &&
@@ -172,28 +178,28 @@ function tailStart(head: Head): number {
 }
 
 /** Returns what `known` tells of the files after the segments of `head`. */
-function foldedBefore(head: Head, known: ShardState | undefined): Map<string, ShardFiles> {
+function* foldedBefore(head: Head, known: ShardState | undefined): Steps<Map<string, ShardFiles>> {
   const folded = new Map<string, ShardFiles>();
   if (known === undefined) return folded;
   for (const { id, to } of head.segments) {
-    const files = known.folded.get(id) ?? filesAt(known, to);
+    const files = known.folded.get(id) ?? (yield* filesAt(known, to));
     if (files !== undefined) folded.set(id, files);
   }
   return folded;
 }
 
 /** Returns the files at a version that the tail of `state` leads to, if that takes no request. */
-function filesAt({ head, files, folded }: ShardState, version: number): ShardFiles | undefined {
+function* filesAt({ head, files, folded }: ShardState, version: number): Steps<ShardFiles | undefined> {
   if (version === head.version) return files;
   if (version > head.version || version < tailStart(head)) return undefined;
   const last = head.segments.at(-1);
   const start: ShardFiles | undefined = last === undefined ? new Map() : folded.get(last.id);
-  return start && head.tail.slice(0, version - tailStart(head)).reduce(applyChange, start);
+  return start && (yield* applyEdits(start, head.tail.slice(0, version - tailStart(head))));
 }
 
-/** Returns the files after the last segment, loading those above the newest one in `folded`, and adds theirs to it. */
-async function loadFolded(
-  objects: ObjectStore,
+/** Returns the files of a head. Loads the segments above the newest one in `folded`, and adds theirs to it. */
+async function loadFiles(
+  context: LoadContext,
   head: Head,
   folded: Map<string, ShardFiles>,
   signal: AbortSignal | undefined,
@@ -202,11 +208,17 @@ async function loadFolded(
   let files: ShardFiles = folded.get(head.segments[last]?.id ?? '') ?? new Map();
   const missing = head.segments.slice(last + 1);
   const segments = await Promise.all(
-    missing.map((reference) => loadSegment(objects, head, reference, signal)),
+    missing.map((reference) => loadSegment(context, head, reference, signal)),
   );
   for (const [index, segment] of segments.entries()) {
-    files = applyChange(files, segment);
+    files = await inTurns(context.clock, applyChangeInSteps(files, segment), signal);
     folded.set((missing[index] as SegmentReference).id, files);
   }
+  return inTurns(context.clock, applyEdits(files, head.tail), signal);
+}
+
+function* applyEdits(before: ShardFiles, edits: readonly Edit[]): Steps<ShardFiles> {
+  let files = before;
+  for (const edit of edits) files = yield* applyChangeInSteps(files, edit);
   return files;
 }

@@ -14,15 +14,16 @@
  * - A sealed head keeps its tail: a writer that lost its reply finds its token there.
  * - Numbers of shards grow: children have higher ones than all shards of the map, so none is ever given out twice.
  */
-import { compareBytes, EMPTY_BYTES, invariant } from '@clortho/base';
+import { compareBytes, EMPTY_BYTES, eachInSteps, invariant, type Steps } from '@clortho/base';
 import { clipFile, type KeyBounds } from './clip-file.ts';
-import { encodeHead, encodeSegment } from './codec.ts';
-import { BOUND_BYTES_MAX } from './file-entry.ts';
+import { encodeHead, encodeSegmentInSteps } from './codec.ts';
+import { BOUND_BYTES_MAX, type FileEntry, TIERS } from './file-entry.ts';
 import type { Head } from './head.ts';
+import { inTurns } from './in-turns.ts';
 import type { ManifestContext } from './manifest-context.ts';
 import { mintToken, type PreparedChange, prepareSeal } from './prepare-change.ts';
 import { type Segment, segmentKey, segmentSize } from './segment.ts';
-import { allFiles, applyChange } from './shard-files.ts';
+import { applyChangeInSteps, type ShardFiles } from './shard-files.ts';
 import { encodeShardMap, SHARD_MAP_KEY, type ShardMap } from './shard-map.ts';
 import type { ShardState } from './shard-state.ts';
 import { swapHeads } from './swap-heads.ts';
@@ -83,9 +84,9 @@ async function prepareChild(
   token: string,
   bounds: KeyBounds,
 ): Promise<PreparedChange> {
-  const added = [...allFiles(files)].flatMap((file) => clipFile(file, bounds) ?? []);
+  const added = await inTurns(context.clock, filesWithin(files, bounds));
   const segment: Segment = { from: 0, to: 1, added, removed: [], tokens: [token] };
-  const bytes = encodeSegment(parent.store, shard, segment);
+  const bytes = await inTurns(context.clock, encodeSegmentInSteps(parent.store, shard, segment));
   const id = await uploadObject(context, { id: context.ids.mint(parent.gcFloor), keyOf: segmentKey, bytes });
   const head: Head = {
     ...parent,
@@ -96,7 +97,18 @@ async function prepareChild(
     tail: [],
   };
   const value = encodeHead(head);
-  const own = applyChange(new Map(), segment);
+  const own = await inTurns(context.clock, applyChangeInSteps(new Map(), segment));
   const next = { head, headBytes: value.length, files: own, folded: new Map([[id, own]]) };
   return { shard, expect: 0, token, value, next };
+}
+
+function* filesWithin(files: ShardFiles, bounds: KeyBounds): Steps<FileEntry[]> {
+  const within: FileEntry[] = [];
+  for (const tree of files.values())
+    for (const tier of TIERS)
+      yield* eachInSteps(tree[tier], (file) => {
+        const part = clipFile(file, bounds);
+        if (part !== undefined) within.push(part);
+      });
+  return within;
 }

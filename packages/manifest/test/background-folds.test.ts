@@ -65,9 +65,9 @@ class Rig {
 
   /** Checks the versions at which the segments end, and that a new process finds the files of the state. */
   async expectSegments(...ends: number[]): Promise<void> {
-    const { objects, registers } = this.plain;
+    const { registers } = this.plain;
     const loaded = await loadState(
-      objects,
+      this.plain,
       { store: STORE, shard: 0 },
       await headBytes(registers),
       undefined,
@@ -154,7 +154,7 @@ it('a follower that has seen every change knows the files after the segment', as
     if (change % 3 === 2) rig.puts.at(-1)?.end();
     await systemClock.sleep(0);
     const { gets } = objects.counters;
-    follower = await loadState(objects, { store: STORE, shard: 0 }, await headBytes(registers), follower);
+    follower = await loadState(rig.plain, { store: STORE, shard: 0 }, await headBytes(registers), follower);
     expect(objects.counters.gets).toBe(gets);
     expect(follower.folded).toEqual(rig.state.folded);
   }

@@ -1,3 +1,4 @@
+import { allSteps } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { clipFile, type KeyBounds } from '../src/clip-file.ts';
 import { composeSegments, segmentOf } from '../src/segment.ts';
@@ -59,7 +60,7 @@ describe('parts of one file', () => {
     for (const at of [0, 1, 2, 3]) {
       const older = segmentOf(0, edits.slice(0, at));
       const newer = segmentOf(at, edits.slice(at));
-      expect(applyChange(new Map(), composeSegments(older, newer))).toEqual(expected);
+      expect(applyChange(new Map(), allSteps(composeSegments(older, newer)))).toEqual(expected);
       expect([older, newer].reduce(applyChange, new Map())).toEqual(expected);
     }
   });

@@ -1,11 +1,13 @@
-import { encodeUtf8 } from '@clortho/base';
+import { encodeUtf8, systemClock } from '@clortho/base';
 import { expect, it } from 'vitest';
 import { encodeHead, encodeSegment } from '../src/codec.ts';
 import { initialHead } from '../src/head.ts';
 import type { ManifestContext } from '../src/manifest-context.ts';
 import { type Segment, segmentKey, segmentSize } from '../src/segment.ts';
 import { allFiles } from '../src/shard-files.ts';
+import { newShardMap } from '../src/shard-map.ts';
 import { headKey, loadState, type ShardState } from '../src/shard-state.ts';
+import { splitShard } from '../src/split-shard.ts';
 import { editOf, entryOf, STORE } from './support/entries.ts';
 import { commit, memoryContext } from './support/store.ts';
 
@@ -20,7 +22,7 @@ it('costs the same to change and a moment to load with 100,000 files', async () 
   const { objects } = context;
   const head = await createLarge(context, FILES);
   const before = process.cpuUsage();
-  const loaded = await loadState(objects, { store: STORE, shard: 0 }, head, undefined);
+  const loaded = await loadState(context, { store: STORE, shard: 0 }, head, undefined);
   const { user, system } = process.cpuUsage(before);
   expect([...allFiles(loaded.files)]).toHaveLength(FILES);
   const megabytes = objects.counters.bytesGot / 2 ** 20;
@@ -31,7 +33,7 @@ it('costs the same to change and a moment to load with 100,000 files', async () 
   const few = async (): Promise<Costs> => {
     const other = memoryContext();
     const bytes = await createLarge(other, FEW);
-    return usualCommits(other, await loadState(other.objects, { store: STORE, shard: 0 }, bytes, undefined));
+    return usualCommits(other, await loadState(other, { store: STORE, shard: 0 }, bytes, undefined));
   };
   await few(); // The first run pays for what the others find compiled.
   const small = await few();
@@ -46,6 +48,56 @@ it('costs the same to change and a moment to load with 100,000 files', async () 
   expect(large.objectBytes).toBeLessThan(small.objectBytes * 1.1);
   expect(ratio).toBeLessThan(RATIO_MAX);
 }, 60_000);
+
+/** The files of a shard that takes many turns, and how many are gone through in a step at most. */
+const MANY = 20_000;
+const STEP_FILES_MAX = 2048;
+
+/** Returns a context whose clock moves a millisecond with every look, and how many turns it was asked for. */
+function hurriedContext(): { context: ManifestContext; turns: () => number } {
+  let [nowMs, turns] = [0, 0];
+  const sleep = (ms: number): Promise<void> => {
+    turns += 1;
+    return systemClock.sleep(ms);
+  };
+  const clock = { ...systemClock, monotonic: () => ++nowMs, sleep };
+  return { context: { ...memoryContext(), clock }, turns: () => turns };
+}
+
+it('lets the event loop turn while many files are loaded, folded and split, and never for few', async () => {
+  for (const files of [100, MANY]) {
+    const { context, turns } = hurriedContext();
+    const turnsOf = async <T>(work: Promise<T>): Promise<[T, number]> => {
+      const before = turns();
+      return [await work, turns() - before];
+    };
+    const bytes = await createLarge(context, files);
+    const [loaded, loading] = await turnsOf(loadState(context, { store: STORE, shard: 0 }, bytes, undefined));
+    // A segment that is said to be small is merged by the next fold.
+    const segments = loaded.head.segments.map((segment) => ({ ...segment, size: 1 }));
+    const small = { ...loaded, head: { ...loaded.head, segments } };
+    const edit = editOf(1, [entryOf(files)]);
+    const [folded, folding] = await turnsOf(commit({ ...context, tailEditsMax: 0 }, small, edit));
+    expect(folded.head.segments).toMatchObject([{ size: files + 2 }]);
+    const map = { map: newShardMap([]), version: 0 };
+    const [, splitting] = await turnsOf(splitShard(context, map, folded, encodeUtf8('b')));
+    if (files < MANY) expect([loading, folding, splitting]).toEqual([0, 0, 0]);
+    else expect(Math.min(loading, folding / 1.5, splitting)).toBeGreaterThan((5 * MANY) / STEP_FILES_MAX);
+  }
+});
+
+it('shards that are loaded side by side share a stretch, and end with their signal', async () => {
+  const { context, turns } = hurriedContext();
+  const bytes = await createLarge(context, MANY);
+  const stop = new AbortController();
+  const load = () => loadState(context, { store: STORE, shard: 0 }, bytes, undefined, stop.signal);
+  await load();
+  const alone = turns();
+  const loading = Promise.allSettled([load(), load(), load(), load()]);
+  for (let looped = 0; looped < 2 * alone; looped += 1) await systemClock.sleep(0);
+  stop.abort();
+  expect((await loading).at(-1)).toMatchObject({ reason: { code: 'CLORTHO_ABORTED' } });
+});
 
 /** Creates a shard whose one segment lists `files` files, and returns the bytes of its head. */
 async function createLarge({ objects, registers, ids }: ManifestContext, files: number): Promise<Uint8Array> {

@@ -101,7 +101,7 @@ describe('preparing a change', () => {
     for (const known of [undefined, one, two, three]) {
       const [register] = await context.registers.read([headKey(0)]);
       const loaded = await loadState(
-        context.objects,
+        context,
         { store: STORE, shard: 0 },
         (register as Register).value,
         known,

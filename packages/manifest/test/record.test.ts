@@ -2,7 +2,8 @@ import { createRequire } from 'node:module';
 import { isPortableKey, isPortableText } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeRecord, encodeBody, encodeRecord, type RecordKind } from '../src/record.ts';
+import { encodeBody } from '../src/message-pack.ts';
+import { decodeRecord, encodeRecord, type RecordKind } from '../src/record.ts';
 import { codeOf, expectDamageRefused, sealed } from './support/damage.ts';
 
 const kind: RecordKind = { magic: 'CLxx', version: 3, name: 'example' };

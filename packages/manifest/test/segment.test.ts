@@ -1,3 +1,4 @@
+import { allSteps } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Edit } from '../src/edit.ts';
@@ -18,9 +19,9 @@ function composeInAnyOrder(from: number, edits: readonly Edit[], picks: readonly
     if (segments.length === 1) break;
     const at = pick % (segments.length - 1);
     const [older, newer] = segments.slice(at, at + 2) as [Segment, Segment];
-    segments.splice(at, 2, composeSegments(older, newer));
+    segments.splice(at, 2, allSteps(composeSegments(older, newer)));
   }
-  return segments.reduce(composeSegments);
+  return segments.reduce((older, newer) => allSteps(composeSegments(older, newer)));
 }
 
 describe('segments', () => {
@@ -57,13 +58,15 @@ describe('segments', () => {
 
   it('are composed only with their neighbours', () => {
     const [first, third] = [segmentOf(0, [editOf(1, [])]), segmentOf(2, [editOf(3, [])])] as const;
-    expect(() => composeSegments(first, third)).toThrow('composed segments are adjacent');
+    expect(() => allSteps(composeSegments(first, third))).toThrow('composed segments are adjacent');
   });
 
   it('remember the newest tokens of their versions, and no others', () => {
     const edits = Array.from({ length: TOKEN_WINDOW + 10 }, (_, index) => editOf(index + 1, []));
     const halves = [edits.slice(0, TOKEN_WINDOW - 5), edits.slice(TOKEN_WINDOW - 5)] as const;
-    const composed = composeSegments(segmentOf(0, halves[0]), segmentOf(halves[0].length, halves[1]));
+    const composed = allSteps(
+      composeSegments(segmentOf(0, halves[0]), segmentOf(halves[0].length, halves[1])),
+    );
     for (const segment of [composed, segmentOf(0, edits)]) {
       expect(segment.tokens).toHaveLength(TOKEN_WINDOW);
       expect(tokenAt(segment, 10)).toBeUndefined();

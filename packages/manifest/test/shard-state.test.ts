@@ -41,8 +41,8 @@ describe('loading a state', () => {
           state = await commit(context, state, edit);
           if (looksAt[index] !== true && index < edits.length - 1) continue;
           const bytes = await headBytes(context.registers);
-          const loaded = await loadState(context.objects, at, bytes, undefined);
-          follower = await loadState(context.objects, at, bytes, follower);
+          const loaded = await loadState(context, at, bytes, undefined);
+          follower = await loadState(context, at, bytes, follower);
           expect(loaded.files).toEqual(state.files);
           expect(follower.files).toEqual(state.files);
           expect(new Map([...allFiles(state.files)].map((file) => [file.id, file]))).toEqual(live[index + 1]);
@@ -67,7 +67,7 @@ describe('loading a state', () => {
     expect(states.some(({ head }) => head.segments.length > 1)).toBe(true);
     await fc.assert(
       fc.asyncProperty(fc.array(fc.nat(30), { minLength: 10 }), async (order) => {
-        const load = pinnedStateLoader(context.objects);
+        const load = pinnedStateLoader(context);
         let last: readonly string[] = [];
         for (const pick of order) {
           const { head, files } = states[pick] as ShardState;
@@ -84,7 +84,7 @@ describe('loading a state', () => {
   it('refuses a pin that names the segment of the last one for other versions', async () => {
     const { context, state } = await newShard();
     const { head } = await commitMany(context, state, 20);
-    const load = pinnedStateLoader(context.objects);
+    const load = pinnedStateLoader(context);
     await load(at, encodeHead(head));
     const segments = head.segments.map((segment) => ({ ...segment, to: segment.to + 1 }));
     const forged = encodeHead({ ...head, version: head.version + 1, segments });
@@ -96,7 +96,7 @@ describe('loading a state', () => {
     const known = await commitMany(context, state, 100);
     const next = await commitMany(context, known, 10);
     const gets = context.objects.counters.gets;
-    const loaded = await loadState(context.objects, at, await headBytes(context.registers), known);
+    const loaded = await loadState(context, at, await headBytes(context.registers), known);
     expect(loaded.files).toEqual(next.files);
     expect(context.objects.counters.gets).toBe(gets);
   });
@@ -105,14 +105,14 @@ describe('loading a state', () => {
     const { context, state } = await newShard();
     const many = Array.from({ length: 2000 }, (_, index) => entryOf(10_000 + index, { family: 1 }));
     const written = await commitMany(context, await commit(context, state, editOf(1, many)), 100);
-    let follower = await loadState(context.objects, at, await headBytes(context.registers), undefined);
+    let follower = await loadState(context, at, await headBytes(context.registers), undefined);
     const full = context.objects.counters.bytesGot;
     let behind = 0;
     let last = written;
     for (let round = 0; round < 10; round += 1) {
       last = await commitMany(context, last, 40);
       const before = context.objects.counters.bytesGot;
-      follower = await loadState(context.objects, at, await headBytes(context.registers), follower);
+      follower = await loadState(context, at, await headBytes(context.registers), follower);
       behind += context.objects.counters.bytesGot - before;
       expect([...allFiles(follower.files)]).toHaveLength([...allFiles(last.files)].length);
     }
@@ -126,7 +126,7 @@ describe('loading a state', () => {
     const older = await headBytes(context.registers);
     const known = await commitMany(context, state, 1);
     const load = (store: string, shard: number, last?: ShardState): Promise<unknown> =>
-      loadState(context.objects, { store, shard }, older, last);
+      loadState(context, { store, shard }, older, last);
     await expect(load('another', 0)).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
     await expect(load(STORE, 1)).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
     await expect(load(STORE, 0, known)).rejects.toThrow('head went back');
@@ -149,7 +149,7 @@ describe('loading a state', () => {
     for (const [replacement, message] of replacements) {
       const objects = memoryObjectStore();
       if (replacement !== undefined) await objects.put(key, replacement);
-      const loading = loadState(objects, at, bytes, undefined);
+      const loading = loadState({ ...context, objects }, at, bytes, undefined);
       await expect(loading).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
       await expect(loading).rejects.toThrow(message);
       expect(objects.counters.gets).toBe(replacement === undefined ? 1 : 2);
@@ -160,7 +160,7 @@ describe('loading a state', () => {
     const { context, state } = await newShard();
     const { head, files } = await commitMany(context, state, 20);
     const get = vi.spyOn(context.objects, 'get').mockResolvedValueOnce(new Uint8Array(100));
-    const loaded = await loadState(context.objects, at, encodeHead(head), undefined);
+    const loaded = await loadState(context, at, encodeHead(head), undefined);
     expect([...allFiles(loaded.files)]).toEqual([...allFiles(files)]);
     expect(get).toHaveBeenCalledTimes(2);
   });
@@ -176,7 +176,7 @@ describe('loading a state', () => {
       segmentKey(id),
       encodeSegment(STORE, 0, { from: 0, to, added: [], removed, tokens: [] }),
     );
-    await expect(loadState(objects, at, encodeHead(head), undefined)).rejects.toMatchObject({
+    await expect(loadState({ ...context, objects }, at, encodeHead(head), undefined)).rejects.toMatchObject({
       code: 'CLORTHO_CORRUPT',
     });
   });
@@ -209,7 +209,7 @@ describe('reading states', () => {
       ...context.registers,
       read: async (keys: readonly string[]) => (reads++ === 0 ? stale : context.registers.read(keys)),
     };
-    const [read] = await readStates({ objects: context.objects, registers }, STORE, [0]);
+    const [read] = await readStates({ ...context, registers }, STORE, [0]);
     expect(read?.files).toEqual(after.files);
     expect(reads).toBe(2);
   });
@@ -225,7 +225,7 @@ describe('reading states', () => {
       await context.objects.delete([gone]);
       return heads;
     };
-    const outrun = { objects: context.objects, registers: { ...context.registers, read } };
+    const outrun = { ...context, registers: { ...context.registers, read } };
     await expect(readStates(outrun, STORE, [0])).rejects.toMatchObject({ code: 'CLORTHO_UNAVAILABLE' });
   });
 

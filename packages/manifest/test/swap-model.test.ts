@@ -3,7 +3,7 @@
  * broken rule of settling, or it proves nothing.
  */
 import { idSource, isClorthoError, type Random, randomBelow, seededRandom } from '@clortho/base';
-import { memoryObjectStore, type ObjectStore } from '@clortho/object-store';
+import { memoryObjectStore } from '@clortho/object-store';
 import { memoryRegisterStore } from '@clortho/registers';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -58,9 +58,9 @@ async function simulate(seed: number, swap: typeof swapHeads): Promise<Run> {
       faults.push(`a writer failed: ${String((end as PromiseRejectedResult).reason)}`);
   }
   await registers.flush();
-  const applied = await appliedTokens(objects, registers.applied);
+  const applied = await appliedTokens(context, registers.applied);
   faults.push(...contradictions(attempts, applied));
-  const finals = await readStates({ objects, registers: reliable }, STORE, SHARDS);
+  const finals = await readStates({ ...context, registers: reliable }, STORE, SHARDS);
   faults.push(...wrongFiles(attempts, applied, finals));
   return { faults, attempts, repliesLost: registers.repliesLost };
 }
@@ -141,7 +141,7 @@ function someOf(shards: readonly number[], random: Random): number[] {
 
 /** Returns, by token, on which shards it was applied, as often as it was. */
 async function appliedTokens(
-  objects: ObjectStore,
+  context: ManifestContext,
   swaps: readonly (readonly { key: string; value?: Uint8Array | undefined }[])[],
 ): Promise<Map<string, number[]>> {
   const applied = new Map<string, number[]>();
@@ -150,7 +150,7 @@ async function appliedTokens(
       if (value === undefined || key === FENCE) continue;
       const head = decodeHead(value, key);
       const { shard } = head;
-      const token = await newestToken(objects, head);
+      const token = await newestToken(context, head);
       applied.set(token, [...(applied.get(token) ?? []), shard]);
     }
   }
@@ -158,10 +158,10 @@ async function appliedTokens(
 }
 
 /** A large edit is in the last segment, not in the tail. */
-async function newestToken(objects: ObjectStore, head: Head): Promise<string> {
+async function newestToken(context: ManifestContext, head: Head): Promise<string> {
   const [edit] = head.tail.slice(-1);
   if (edit !== undefined) return edit.token;
-  const segment = await loadSegment(objects, head, head.segments.at(-1) as SegmentReference);
+  const segment = await loadSegment(context, head, head.segments.at(-1) as SegmentReference);
   return segment.tokens.at(-1) ?? '';
 }
 

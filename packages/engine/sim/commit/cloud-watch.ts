@@ -72,7 +72,7 @@ export function cloudWatch({ clock, objects, registers }: WatchedCloud): CloudWa
   const addHead = async (live: Set<string>, bytes: Uint8Array, name: string): Promise<void> => {
     const { state, store, shard } = decodeHead(bytes, name);
     if (state === 'sealed') return;
-    addState(live, await loadState(objects, { store, shard }, bytes, undefined));
+    addState(live, await loadState({ objects, clock }, { store, shard }, bytes, undefined));
   };
 
   const judgeDelete = async (process: string, keys: readonly string[]): Promise<void> => {

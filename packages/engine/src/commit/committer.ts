@@ -14,12 +14,11 @@
  *   here then.
  * - Every accepted batch is settled: by its commit, or when it is abandoned, after which none is sent any more.
  */
-import { type Clock, ClorthoError, type Random, Rounds, shared } from '@clortho/base';
+import { type Clock, ClorthoError, Pace, type Random, Rounds, shared } from '@clortho/base';
 import { mintToken } from '@clortho/manifest';
 import type { WriteResult } from '../api.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { noteCommit } from '../metrics/observed-write.ts';
-import { Pace } from '../pace.ts';
 import { LOST, RACES_AT_ONCE } from '../view/races.ts';
 import { Answers } from './answers.ts';
 import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';

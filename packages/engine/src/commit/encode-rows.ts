@@ -1,9 +1,8 @@
 /** From reduced row sets to the bytes of L0 SSTs, and the edit entries that place them. */
-import { type Clock, type Random, type Steps } from '@clortho/base';
+import { type Clock, copyInTurns, Pace, type Random, type Steps } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { BlockEncoder, NEVER, type RowKind, SstWriter } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
-import { copyInTurns, Pace } from '../pace.ts';
 import { fileEntryOf } from './file-entry-of.ts';
 import type { ReducedRows, RowPlace, RowSet } from './reduce.ts';
 

@@ -7,7 +7,7 @@
  * - All batches of a group get one timestamp, above everything settled on every shard that the group touches.
  * - A shard that a batch only read takes part in its swap: its floor rises to the commit timestamp.
  */
-import { ClorthoError, throwIfAborted } from '@clortho/base';
+import { ClorthoError, Pace, throwIfAborted } from '@clortho/base';
 import {
   fileWith,
   type ManifestContext,
@@ -18,7 +18,6 @@ import {
   swapHeads,
 } from '@clortho/manifest';
 import type { CommitToken, WriteResult } from '../api.ts';
-import { Pace } from '../pace.ts';
 import type { KnownRows } from '../read/known-rows.ts';
 import { newestCommit, type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';

@@ -5,7 +5,7 @@
  * - A job that fails does not come back at once: its place waits, longer with every failure, and others go on.
  * - A place is passed over only if nothing was due there, and nothing has changed since that its strategy judges by.
  */
-import { type Clock, isClorthoError, Rounds } from '@clortho/base';
+import { type Clock, isClorthoError, Pace, Rounds } from '@clortho/base';
 import type { Strategy, Work } from '@clortho/compaction';
 import type { ShardState } from '@clortho/manifest';
 import { Alarm } from '../alarm.ts';
@@ -14,7 +14,6 @@ import type { Family } from '../catalog/family.ts';
 import { BYTES, RUNS } from '../commit/back-pressure.ts';
 import { dueOf, roomOf } from '../commit/debt.ts';
 import type { StoreEvent } from '../options.ts';
-import { Pace } from '../pace.ts';
 import { stateOfShard } from '../view/store-view.ts';
 import { CalmPlaces } from './calm-places.ts';
 import { CalmShards } from './calm-shards.ts';

@@ -154,7 +154,7 @@ export class GarbageCollector {
   ): Promise<Collected> {
     const { manifest, keeper } = this.#context;
     // Pins that cannot be read are found out before anything has changed; those that came since are read below.
-    const pinned: Pinned = { pins: new Set(), keys: new Set(), load: pinnedStateLoader(manifest.objects) };
+    const pinned: Pinned = { pins: new Set(), keys: new Set(), load: pinnedStateLoader(manifest) };
     await this.#readHeld(pinned);
     for (;;) {
       throwIfAborted(signal);

@@ -9,7 +9,7 @@
  *   of its inputs there goes to disk as well.
  * - Large outputs that memory would not keep do not come to this thread, if the object store has drafts.
  */
-import { copyBytes, isClorthoError } from '@clortho/base';
+import { copyBytes, copyInTurns, isClorthoError } from '@clortho/base';
 import {
   bytesOf,
   type DropPlan,
@@ -44,7 +44,6 @@ import type { Family } from '../catalog/family.ts';
 import { fileEntryOf } from '../commit/file-entry-of.ts';
 import type { HeadRoom } from '../commit/head-room.ts';
 import type { Tuning } from '../options.ts';
-import { copyInTurns } from '../pace.ts';
 import { LOST } from '../view/races.ts';
 import { stateOfShard } from '../view/store-view.ts';
 import { VanishedFile } from '../view/stored-files.ts';

@@ -14,7 +14,7 @@
  * - An output gets a new id as soon as the floor is seen to rise, not only when the merge goes on.
  * - What is read back is checked before it is written again: its commit drops the inputs, and with them the only other copy.
  */
-import { ClorthoError, copyBytes, equalBytes, isClorthoError, limiter } from '@clortho/base';
+import { ClorthoError, copyBytes, equalBytes, isClorthoError, limiter, Pace } from '@clortho/base';
 import {
   type FileEntry,
   fileWith,
@@ -24,7 +24,6 @@ import {
   uploadObject,
 } from '@clortho/manifest';
 import { checkChecksums, FOOTER_BYTES } from '@clortho/sst';
-import { Pace } from '../pace.ts';
 import { MERGE_LANE } from '../view/stored-files.ts';
 
 /** How many files are copied at a time: each is in memory as a whole. */

@@ -11,7 +11,7 @@
  * - Work is planned one place after the other, each on the newest view: two jobs never take the same keys of a file.
  */
 import { availableParallelism } from 'node:os';
-import { abortable, type Clock, throwIfAborted } from '@clortho/base';
+import { abortable, type Clock, Pace, throwIfAborted } from '@clortho/base';
 import {
   compactionPool,
   executeMerge,
@@ -28,7 +28,6 @@ import type { HeadRoom } from '../commit/head-room.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { observedJob } from '../metrics/observed-job.ts';
 import type { TimeMode, Tuning } from '../options.ts';
-import { Pace } from '../pace.ts';
 import type { HeldReader } from '../snapshot/held.ts';
 import { newestCommit, stateOfShard } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';

@@ -16,7 +16,7 @@ import { isInside } from './file-bounds.ts';
 import type { Gap, KnownGaps } from './known-gaps.ts';
 import { expiredFloor } from './read-time.ts';
 import type { ScanLeg } from './scan-leg.ts';
-import { type ShardRange, wantedOf } from './shard-cursor.ts';
+import { historyAt, type ShardRange, wantedOf } from './shard-cursor.ts';
 
 /** To walk through this part of a block takes as long as to seek. */
 const WALKED_BLOCKS_MIN = 1 / 8;
@@ -155,7 +155,7 @@ export class HiddenKeys {
   #saves(gap: Gap, floor: number, bytesMin: number): boolean {
     const { tables, files, time } = this.#range.target;
     let left = bytesMin;
-    for (const tier of [currentWithin(files.current, gap), files.delta, files.history]) {
+    for (const tier of [currentWithin(files.current, gap), files.delta, historyAt(files, time)]) {
       for (const file of left > 0 ? wantedOf(tier, gap, time, floor) : []) {
         if (Math.min(file.maxTimestamp, time.asOf) > gap.floor) continue;
         const { start, end } = intersectIntervals(gap, keyInterval(file.lower, file.upper));

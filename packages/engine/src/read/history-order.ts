@@ -7,18 +7,57 @@
  *                           as of ┘
  *
  * Invariants:
+ * - A read of the recent past looks at no file that ended before.
  * - It is an order and no more: files may overlap in their ends, and a lookup goes on until it has its version.
  */
+import { partitionPoint } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 
-const ordered = new WeakMap<readonly FileEntry[], readonly FileEntry[]>();
+/** The files of one state of History. */
+class HistoryOrder {
+  /** By the last ends of their rows. */
+  readonly byLastEnd: readonly FileEntry[];
+  readonly #history: readonly FileEntry[];
+  /** Where each of them is in History. */
+  readonly #places: Uint32Array;
+  /** The last answer of {@link HistoryOrder.endingAfter}. */
+  #ending: readonly FileEntry[];
 
-/** Returns the files of History by the last ends of their rows. Sorts them once: `history` must not change. */
-export function byLastEnd(history: readonly FileEntry[]): readonly FileEntry[] {
-  let files = ordered.get(history);
-  if (files === undefined) {
-    files = history.toSorted((left, right) => left.maxEndTimestamp - right.maxEndTimestamp);
-    ordered.set(history, files);
+  /** Made by {@link orderOf}. */
+  constructor(history: readonly FileEntry[]) {
+    const ends = history.map(({ maxEndTimestamp }) => maxEndTimestamp);
+    const places = ends
+      .map((_, at) => at)
+      .sort((left, right) => (ends[left] as number) - (ends[right] as number));
+    this.byLastEnd = places.map((at) => history[at] as FileEntry);
+    this.#history = history;
+    this.#places = Uint32Array.from(places);
+    this.#ending = history;
   }
-  return files;
+
+  /** Returns the place in `byLastEnd` of the first file in which something ends after a timestamp. */
+  firstAfter(timestamp: number): number {
+    return partitionPoint(this.byLastEnd, (file) => file.maxEndTimestamp <= timestamp);
+  }
+
+  /** Returns those files in the order of History, without a look at the others. */
+  endingAfter(timestamp: number): readonly FileEntry[] {
+    const first = this.firstAfter(timestamp);
+    if (first === 0) return this.#history;
+    if (this.#ending.length !== this.#places.length - first)
+      this.#ending = Array.from(this.#places.slice(first).sort(), (at) => this.#history[at] as FileEntry);
+    return this.#ending;
+  }
+}
+
+const orders = new WeakMap<readonly FileEntry[], HistoryOrder>();
+
+/** Returns the order of the files of History. Sorts them once: `history` must not change. */
+export function orderOf(history: readonly FileEntry[]): HistoryOrder {
+  let order = orders.get(history);
+  if (order === undefined) {
+    order = new HistoryOrder(history);
+    orders.set(history, order);
+  }
+  return order;
 }

@@ -14,7 +14,7 @@
  * - Nothing is loaded for a row that is known, once the files that are newer have been passed.
  * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
  */
-import { allEnded, EMPTY_BYTES, equalSlices, type Hash64, hashBytes, partitionPoint } from '@clortho/base';
+import { allEnded, EMPTY_BYTES, equalSlices, type Hash64, hashBytes } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
@@ -23,11 +23,11 @@ import { OPENINGS_AHEAD_MAX, type Tables } from '../view/tables.ts';
 import { EarlySeeks } from './early-seeks.ts';
 import { fencesOf } from './fences.ts';
 import { holdsKey, isFromLower } from './file-bounds.ts';
-import { byLastEnd } from './history-order.ts';
+import { orderOf } from './history-order.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownRow, KnownRows } from './known-rows.ts';
 import { deletedUpTo, loadRangeDeletes, rangeDeletesOf } from './range-deletes.ts';
-import { expiredFloor, isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
+import { expiredFloor, NO_FLOOR, type ReadTime } from './read-time.ts';
 import { valueOfWords } from './value-of.ts';
 
 /** What a lookup reads. */
@@ -404,8 +404,9 @@ export class Lookup {
 
   /** Sets the tier to History, from the first file in which something ends after the time of the read. */
   #enterHistory(history: readonly FileEntry[], { asOf }: ReadTime): void {
-    this.#tier = byLastEnd(history);
-    this.#next = partitionPoint(this.#tier, (file) => isSuperseded(file, asOf));
+    const order = orderOf(history);
+    this.#tier = order.byLastEnd;
+    this.#next = order.firstAfter(asOf);
   }
 
   #mayHold(file: FileEntry): boolean {

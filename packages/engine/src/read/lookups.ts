@@ -9,9 +9,8 @@
  * Invariants:
  * - A rider is looked up like any other key, only later; unless it has to wait for another file, its block is not loaded again, however small the cache is.
  */
-import { abortable, type Clock, throwIfAborted } from '@clortho/base';
+import { abortable, type Clock, Pace, throwIfAborted } from '@clortho/base';
 import { BLOCKED, sortKeysInSteps } from '@clortho/sst';
-import { Pace } from '../pace.ts';
 import type { Lookup, LookupTarget } from './lookup.ts';
 import { byLoad, GETS_IN_FLIGHT_MAX, type Group, loadGroups, Running } from './lookup-groups.ts';
 import { resolveLookup, type UseFound } from './run-lookup.ts';

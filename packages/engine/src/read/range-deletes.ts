@@ -9,7 +9,7 @@
  *
  * Base has none: compaction turns a range delete that reaches it into the end of what it covered.
  */
-import { allSteps, Flight, type Steps } from '@clortho/base';
+import { allSteps, Flight, Pace, type Steps } from '@clortho/base';
 import { clipRangeDeletes } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import {
@@ -21,7 +21,6 @@ import {
   type RangeDeletes,
   type Sst,
 } from '@clortho/sst';
-import { Pace } from '../pace.ts';
 import type { Tables } from '../view/tables.ts';
 import { RangeDeleteUnion } from './range-delete-union.ts';
 

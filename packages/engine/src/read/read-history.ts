@@ -19,6 +19,7 @@ import type { HistoryEntry, OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { currentWithin } from './fences.ts';
 import { holdsKey } from './file-bounds.ts';
+import { orderOf } from './history-order.ts';
 import { KeyVersions } from './key-versions.ts';
 import type { LookupTarget } from './lookup.ts';
 import { loadRangeDeletes, rangeDeletesOf } from './range-deletes.ts';
@@ -101,12 +102,8 @@ function filesWith(
   span: HistorySpan,
 ): FileEntry[] {
   const near = currentWithin(current, keyInterval(key, keySuccessor(key)));
-  return [...delta, ...near, ...history].filter(
-    (file) =>
-      file.rows > 0 &&
-      file.minTimestamp < span.to &&
-      holdsKey(file, key) &&
-      !(file.tier === 'history' && file.maxEndTimestamp < oldestOf(span)),
+  return [...delta, ...near, ...orderOf(history).endingAfter(oldestOf(span) - 1)].filter(
+    (file) => file.rows > 0 && file.minTimestamp < span.to && holdsKey(file, key),
   );
 }
 

@@ -1,6 +1,5 @@
 /** The times of one read on one shard. */
 import { filteredAt, isExpired, type Resolved, type VersionRules } from '@clortho/compaction';
-import type { FileEntry } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 
 /** Below every timestamp. */
@@ -26,11 +25,6 @@ export class ReadTime {
     this.expiryAt = expiryAt;
     this.latest = latest;
   }
-}
-
-/** Tells whether every row of the file had ended by `asOf`. */
-export function isSuperseded(file: FileEntry, asOf: number): boolean {
-  return file.tier === 'history' && file.maxEndTimestamp <= asOf;
 }
 
 /** Returns up to which timestamp versions have outlived their time to live. */

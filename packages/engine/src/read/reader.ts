@@ -6,7 +6,7 @@
  * - A read that loses a file to garbage collection starts over on a newer view, a scan where it left off and at
  *   the same times, a history below its last version; a file that is missing although it is live is `CLORTHO_CORRUPT`.
  */
-import { abortable, type Clock, type KeyInterval, throwIfAborted } from '@clortho/base';
+import { abortable, type Clock, type KeyInterval, Pace, throwIfAborted } from '@clortho/base';
 import { allFiles, horizonOf, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
 import type {
@@ -25,7 +25,6 @@ import { checkReadNames } from '../input/known-options.ts';
 import { keyIntervalOf, ownedToken } from '../input/range.ts';
 import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
-import { Pace } from '../pace.ts';
 import { viewAfter } from '../view/restarts.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
 import type { Tables } from '../view/tables.ts';

@@ -14,17 +14,18 @@
  *   however far the scan got. Files behind the end of a scan that was left are neither.
  */
 import { arrayOf, type KeyInterval, keyInterval } from '@clortho/base';
-import type { FileEntry } from '@clortho/manifest';
+import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { type BlockCursor, NEVER, type NeededTimes, type Sst, type SstCursor, type Turn } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Tables } from '../view/tables.ts';
 import { currentWithin, fencesOf } from './fences.ts';
 import { cursorWithin, isBelowUpper, isFromLower, overlaps } from './file-bounds.ts';
+import { orderOf } from './history-order.ts';
 import { isOneLane, type Lane, lanesOf } from './lanes.ts';
 import { type FileCursors, LevelCursor, leaveFile } from './level-cursor.ts';
 import type { LookupTarget } from './lookup.ts';
 import { Pruning } from './pruning.ts';
-import { expiredFloor, isSuperseded, NO_FLOOR, type ReadTime } from './read-time.ts';
+import { expiredFloor, NO_FLOOR, type ReadTime } from './read-time.ts';
 
 /** Files beyond so many are first looked into by their seeks, which take turns: that decodes an index. */
 const AT_ONCE_MAX = 32;
@@ -160,7 +161,7 @@ export class ShardCursor {
     let delta = wantedOf(files.delta, interval, time, above);
     let current = currentWithin(files.current, interval);
     if (hasNeedlessFile(files.current, time, above)) current = wantedOf(current, interval, time, above);
-    let history = time.latest ? NO_FILES : wantedOf(files.history, interval, time, above);
+    let history = wantedOf(historyAt(files, time), interval, time, above);
     if (pruning !== undefined) {
       const isRead = (file: FileEntry): boolean => {
         const isSkipped = pruning.skips(file);
@@ -260,6 +261,11 @@ export class ShardCursor {
   }
 }
 
+/** Returns the files of History in which something had not ended at a time. */
+export function historyAt({ history }: FamilyFiles, { latest, asOf }: ReadTime): readonly FileEntry[] {
+  return latest ? NO_FILES : orderOf(history).endingAfter(asOf);
+}
+
 /** Returns the files that may have rows of an interval which count at a time, and lie above `floor`. */
 export function wantedOf(
   files: readonly FileEntry[],
@@ -293,5 +299,5 @@ function hasNeedlessFile(tier: readonly FileEntry[], { latest, asOf }: ReadTime,
 }
 
 function isWanted(file: FileEntry, interval: KeyInterval, time: ReadTime): boolean {
-  return file.minTimestamp <= time.asOf && !isSuperseded(file, time.asOf) && overlaps(file, interval);
+  return file.minTimestamp <= time.asOf && overlaps(file, interval);
 }

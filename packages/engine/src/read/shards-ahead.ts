@@ -9,7 +9,7 @@
  * - Nothing fails for being early: a scan that comes to a file opens it again, and is told what is wrong with it.
  */
 import { expiredFloor } from './read-time.ts';
-import { type ShardRange, wantedOf } from './shard-cursor.ts';
+import { historyAt, type ShardRange, wantedOf } from './shard-cursor.ts';
 
 /** With more under way, small files are not read in one request. */
 const FILES_MAX = 16;
@@ -23,7 +23,7 @@ export function openShardsAhead(
   let [blocksLeft, filesLeft] = [blocks, FILES_MAX];
   for (const range of ranges) {
     const { tables, family, files, time } = range.target;
-    const tiers = time.latest ? [files.delta, files.current] : [files.delta, files.current, files.history];
+    const tiers = [files.delta, files.current, historyAt(files, time)];
     const wanted = tiers.flatMap((tier) => wantedOf(tier, range.interval, time, expiredFloor(family, time)));
     for (const file of wanted) blocksLeft -= file.blocks;
     filesLeft -= wanted.length;

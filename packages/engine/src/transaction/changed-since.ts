@@ -9,22 +9,14 @@
  * Invariants:
  * - That nothing has changed is certain: while the horizon is not above that state, every later change leaves one of these.
  */
-import {
-  compareBytes,
-  hashBytes,
-  isClorthoError,
-  type KeyInterval,
-  keySuccessor,
-  partitionPoint,
-} from '@clortho/base';
+import { compareBytes, hashBytes, isClorthoError, type KeyInterval, keySuccessor, Pace } from '@clortho/base';
 import { type FileEntry, horizonOf, type ShardState } from '@clortho/manifest';
 import { BLOCKED, END, NEVER } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
-import { Pace } from '../pace.ts';
 import { currentWithin } from '../read/fences.ts';
 import { cursorWithin, overlaps } from '../read/file-bounds.ts';
-import { byLastEnd } from '../read/history-order.ts';
+import { orderOf } from '../read/history-order.ts';
 import { filesOf } from '../read/point-reads.ts';
 import { deletedUpTo, loadRangeDeletes } from '../read/range-deletes.ts';
 import type { Tables } from '../view/tables.ts';
@@ -94,10 +86,9 @@ function newerFiles(
   // Rows leave a log without a trace.
   if (family.record.kind === 'log' || horizonOf(state.head, family.record.number) > since) return undefined;
   const { delta, current, history } = filesOf(state, family);
-  const byEnd = byLastEnd(history);
   return [
     ...[...delta, ...currentWithin(current, interval)].filter((file) => file.maxTimestamp > since),
-    ...byEnd.slice(partitionPoint(byEnd, (file) => file.maxEndTimestamp <= since)),
+    ...orderOf(history).endingAfter(since),
   ].filter((file) => overlaps(file, interval));
 }
 

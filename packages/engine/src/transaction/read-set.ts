@@ -17,12 +17,12 @@ import {
   isEmptyInterval,
   type KeyInterval,
   keySuccessor,
+  type Pace,
 } from '@clortho/base';
 import { type Edit, type ShardState, shardPosition } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
-import type { Pace } from '../pace.ts';
 import { overlaps } from '../read/file-bounds.ts';
 import { GETS_IN_FLIGHT_MAX } from '../read/lookup-groups.ts';
 import type { Reader } from '../read/reader.ts';

@@ -16,6 +16,7 @@ import {
   type Clock,
   ClorthoError,
   isClorthoError,
+  Pace,
   type Random,
   randomFraction,
   throwIfAborted,
@@ -26,7 +27,6 @@ import type { Committer } from '../commit/committer.ts';
 import type { CommitRequest } from '../commit/pending.ts';
 import { copyOptions } from '../input/known-options.ts';
 import { ownedTime, timestampOf } from '../input/time.ts';
-import { Pace } from '../pace.ts';
 import { type Reader, type ReaderContext, readerAt, type ViewSource } from '../read/reader.ts';
 import type { ReadCheck } from '../read/scan.ts';
 import { newestCommit } from '../view/store-view.ts';

@@ -12,6 +12,7 @@ import {
   eachInSteps,
   type KeyInterval,
   keySuccessor,
+  Pace,
   throwIfAborted,
 } from '@clortho/base';
 import type { Bytes, CallOptions, KeyRange, Operation, OwnBytes, ScanRow } from '../api.ts';
@@ -20,7 +21,6 @@ import { checkKeys, ownedKeyBytes } from '../input/bytes.ts';
 import { KeyList } from '../input/key-list.ts';
 import { checkNames } from '../input/known-options.ts';
 import { checkOrder, keyIntervalOf, ownedRange } from '../input/range.ts';
-import { Pace } from '../pace.ts';
 import type { FoundVersion } from '../read/point-reads.ts';
 import type { Reader } from '../read/reader.ts';
 import type { ReadCheck } from '../read/scan.ts';

@@ -93,7 +93,7 @@ class ReferencesReading {
   constructor(context: ReferencesContext, signal: AbortSignal | undefined) {
     this.#context = context;
     this.#signal = signal;
-    this.#loadPinned = pinnedStateLoader(context.manifest.objects);
+    this.#loadPinned = pinnedStateLoader(context.manifest);
   }
 
   found(): References {

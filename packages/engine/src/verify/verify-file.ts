@@ -1,10 +1,9 @@
 /** One object against itself and against the entries that list it. */
-import { type Clock, isClorthoError, throwIfAborted } from '@clortho/base';
+import { type Clock, isClorthoError, Pace, throwIfAborted } from '@clortho/base';
 import { type FileEntry, horizonOf, NO_FILES, objectKey, onceMoreIfDamaged } from '@clortho/manifest';
 import { DELETE, type RowKind, Sst } from '@clortho/sst';
 import type { HistoryEntry } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
-import { Pace } from '../pace.ts';
 import { holdsKey } from '../read/file-bounds.ts';
 import { entryOf, type HistoryPages, readHistory } from '../read/read-history.ts';
 import { startsOverFor } from '../view/restarts.ts';

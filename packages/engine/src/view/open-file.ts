@@ -4,9 +4,8 @@
  * Invariants:
  * - The memory of a whole file is freed only if nobody can have a view of it: it is the file's alone, was never read, and is not being copied.
  */
-import { type Clock, freeMemory } from '@clortho/base';
+import { type Clock, copyInTurns, freeMemory } from '@clortho/base';
 import { OPEN_FILE_BYTES, type Sst, type SstSummary } from '@clortho/sst';
-import { copyInTurns } from '../pace.ts';
 
 /** What a byte of a tail takes once it is decoded, roughly, … */
 const TAIL_WEIGHT = 4;

@@ -15,11 +15,10 @@
  *   there, {@link HELD_BYTES_MAX} of them at most.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
-import type { Clock } from '@clortho/base';
+import { type Clock, Pace } from '@clortho/base';
 import { type CompactionFile, compareUppers } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
-import { Pace } from '../pace.ts';
 import { holdsKey, isBelowUpper, spans } from '../read/file-bounds.ts';
 import { isWorthIndexing } from './hash-index.ts';
 import type { OpenedFromBytes, Tables } from './tables.ts';

@@ -7,13 +7,12 @@
  * - What is damaged is `CLORTHO_CORRUPT` naming the object; what is gone, or too short, is `stored-files.ts`'s to tell.
  */
 
-import { type Clock, copyBytes, isClorthoError, withEither } from '@clortho/base';
+import { type Clock, copyBytes, copyInTurns, isClorthoError, Pace, withEither } from '@clortho/base';
 import { type BlockCache, blockCache, type MissCurve } from '@clortho/block-cache';
 import { bytesOf } from '@clortho/compaction';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { closedError } from '../closed-error.ts';
-import { copyInTurns, Pace } from '../pace.ts';
 import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balance.ts';
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, tailWeightOf } from './open-file.ts';

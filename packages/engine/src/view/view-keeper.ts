@@ -275,7 +275,7 @@ async function statesOf(
       if (state !== undefined && register.version < state.head.version)
         throw new WentBack(`shard=${shard} version=${register.version} known=${state.head.version}`);
       const expected = { store, shard, version: register.version };
-      return loadState(context.objects, expected, register.value, state, signal);
+      return loadState(context, expected, register.value, state, signal);
     }),
   );
 }

@@ -19,6 +19,7 @@ import {
   intersectIntervals,
   isEmptyInterval,
   type KeyInterval,
+  Pace,
   throwIfAborted,
 } from '@clortho/base';
 import { type FileEntry, NO_FILES } from '@clortho/manifest';
@@ -27,7 +28,6 @@ import type { WarmOptions, WarmResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { TimeMode } from '../options.ts';
 import { overlapping } from '../overlapping.ts';
-import { Pace } from '../pace.ts';
 import { isInside, overlaps } from '../read/file-bounds.ts';
 import { expiredFloor } from '../read/read-time.ts';
 import type { ViewSource } from '../read/reader.ts';

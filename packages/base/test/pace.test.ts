@@ -1,8 +1,6 @@
 /** How long a stretch of work lasts. */
-import { type Clock, systemClock } from '@clortho/base';
 import { expect, it } from 'vitest';
-import { overlapping } from '../src/overlapping.ts';
-import { Pace } from '../src/pace.ts';
+import { type Clock, Pace, systemClock } from '../src/index.ts';
 
 it('work that goes on side by side has one stretch in a turn, not one each', async () => {
   const [steps, lanes, sliceMs] = [2000, 8, 20];
@@ -10,10 +8,14 @@ it('work that goes on side by side has one stretch in a turn, not one each', asy
   let nowMs = 0;
   const clock: Clock = { ...systemClock, monotonic: () => nowMs };
   const pace = new Pace(clock, 1, sliceMs);
-  const working = overlapping(steps, lanes, async () => {
-    nowMs += 1;
-    await pace.step();
-  });
+  const working = Promise.all(
+    Array.from({ length: lanes }, async () => {
+      while (nowMs < steps) {
+        nowMs += 1;
+        await pace.step();
+      }
+    }),
+  );
   let longestMs = 0;
   while (nowMs < steps) {
     const beforeMs = nowMs;

@@ -4,7 +4,9 @@
  * Promises that are settled at once never leave the current turn of the event loop, so a loop over them starves
  * timers, sockets and worker threads although it awaits on every step.
  */
-import { type Clock, type Steps, unfilledMemory } from '@clortho/base';
+import type { Clock } from './clock.ts';
+import type { Steps } from './steps.ts';
+import { unfilledMemory } from './unfilled-memory.ts';
 
 /** The longest such stretch in milliseconds, unless told otherwise. */
 const SLICE_MS = 4;
