@@ -15,7 +15,7 @@
  * - The weights of resident entries, and what is lent, never sum to more than `bytesMax`. Nothing is evicted while anything is lent.
  * - A ghost holds a key and no value; there are at most as many ghosts as the limit, or, without one, as
  *   resident entries.
- * - Pinned entries wait in a queue of their own, which eviction never looks at; from there they go to the main one.
+ * - Pinned entries wait in a queue of their own, which eviction never looks at; from there they go back to where they were.
  * - One table holds residents and ghosts, so a lookup is one probe.
  */
 import { ClorthoError } from '@clortho/base';
@@ -78,6 +78,8 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
   const ghosts = entryQueue<V>();
   const pinned = entryQueue<V>();
   const queues = [small, main, ghosts, pinned];
+  /** Those of the pinned entries that came from the small queue. */
+  const pinnedNew = new WeakSet<Entry<V>>();
   let bytesMax = firstBytesMax;
   let evictions = 0;
   let inserted = 0;
@@ -146,6 +148,7 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
 
   const pin = (entry: Entry<V>): (() => void) => {
     entry.pins += 1;
+    if (entry.queue === small) pinnedNew.add(entry);
     move(entry, pinned);
     let isReleased = false;
     return () => {
@@ -153,7 +156,7 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
       isReleased = true;
       entry.pins -= 1;
       // One that was deleted or replaced meanwhile is in no queue.
-      if (entry.pins === 0 && entry.queue === pinned) move(entry, main);
+      if (entry.pins === 0 && entry.queue === pinned) move(entry, pinnedNew.delete(entry) ? small : main);
     };
   };
 

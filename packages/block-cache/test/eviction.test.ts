@@ -22,6 +22,18 @@ describe('eviction', () => {
     expect(cache.stats()).toMatchObject({ entries: 20, evictions: 981 });
   });
 
+  it('leaves a block that was pinned on probation, or protected, as it was', () => {
+    const cache = blockCache<number>({ bytesMax: 20, weigh: () => 1 });
+    cache.set(-1, 0);
+    cache.protect(-1);
+    cache.pin(-1)?.();
+    for (let key = 0; key < 1000; key += 1) {
+      cache.set(key, key);
+      for (const release of [cache.pin(key), cache.pin(key)]) release?.();
+    }
+    expect([cache.isProtected(-1), cache.isProtected(999)]).toEqual([true, false]);
+  });
+
   it('does not pass all of a large cache for one block, although each was used', () => {
     const blocks = 50_000;
     const cache = blockCache<number>({ bytesMax: blocks, weigh: () => 1 });

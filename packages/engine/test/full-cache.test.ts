@@ -71,6 +71,20 @@ it.each([false, true])('hot blocks outlast a scan in small pages: reverse=%s', a
   expect(await readHot()).toBe(0);
 });
 
+it.each([false, true])('hot blocks outlast several such scans of one file: reverse=%s', async (reverse) => {
+  const { store, scan } = await newScene();
+  for (let round = 0; round < 3; round += 1) await scan(HOT);
+  const share = (ROWS - 2 * HOT_ROWS) / 4;
+  for (let done = 0; done < share; done += 10) {
+    for (let part = 0; part < 4; part += 1) {
+      const first = 2 * HOT_ROWS + part * share;
+      const from = reverse ? { lt: keyOf(first + share - done) } : { gte: keyOf(first + done) };
+      expect(await rowsOf(store.scan({ ...from, reverse, limit: 10 }))).toHaveLength(10);
+    }
+  }
+  expect(await scan(HOT)).toBe(0);
+});
+
 it('a block whose first rows are scanned again and again outlasts a scan', async () => {
   const { store, scan } = await newScene();
   for (let round = 0; round < 3; round += 1) await rowsOf(store.scan({ limit: 10 }));

@@ -15,7 +15,7 @@
  * - The cache file stays within `bytesMax`, at every moment.
  * - Opening reads one sector, whatever the size.
  */
-import { abortable, ClorthoError, copyBytes, limiter, throwIfAborted } from '@clortho/base';
+import { ClorthoError, copyBytes, limiter, throwIfAborted } from '@clortho/base';
 import { Answer } from './answer.ts';
 import { type CachePages, type DiskCacheOptions, openPages } from './open-pages.ts';
 import { type CachedObject, type PageKey, type PageRange, pageKeys } from './page-key.ts';
@@ -274,7 +274,7 @@ function diskCache({
         !keys.some(loader.isUnderWay) &&
         store.refuses(keys, missedOf);
       if (!access.canWrite() || isRefused())
-        return copyBytes(await abortable(loader.pass(object.name, fetch, offset, length, signal), signal));
+        return copyBytes(await loader.pass(object, fetch, offset, length, signal));
       const flights = loader.load(missing, fetch, onlyKnown ? missedOf : () => undefined, signal);
       await Promise.all(
         flights.map(async ({ payload }, at) => answer.takeFrom(missing[at] as PageKey, await payload)),

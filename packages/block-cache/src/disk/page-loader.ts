@@ -11,7 +11,7 @@
  * - A page is kept only if the fetch returned as many bytes as were asked for.
  */
 import { ClorthoError, Flight, throwIfAborted } from '@clortho/base';
-import type { Missed, PageKey } from './page-key.ts';
+import type { CachedObject, Missed, PageKey } from './page-key.ts';
 import type { PageWriter } from './page-writer.ts';
 
 /**
@@ -44,18 +44,18 @@ export interface PageLoader {
   /** Tells whether a page is being fetched. */
   readonly isUnderWay: (key: PageKey) => boolean;
   /**
-   * Fetches exactly a range, and keeps nothing.
+   * Fetches exactly a range, or joins a fetch of the same one, and keeps nothing. `signal` is as for {@link PageLoader.load}.
    *
    * @throws {ClorthoError} `CLORTHO_CORRUPT` if `fetch` returns more or fewer bytes; whatever it throws.
    */
   pass(
-    name: string,
+    object: CachedObject,
     fetch: FetchRange,
     offset: number,
     length: number,
     signal: AbortSignal | undefined,
   ): Promise<Uint8Array>;
-  /** Keeps none of these pages that is in flight. */
+  /** Keeps none of these pages that is in flight, and lets nobody join what is. */
   forget(keys: readonly PageKey[]): void;
 }
 
@@ -72,11 +72,12 @@ const FETCH_BYTES_MAX = 8 * 1024 * 1024;
 /** Returns a loader that offers what it fetched to `writer`. */
 export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
   const flights = new Map<string, Awaited>();
+  const passing = new Map<string, Flight<Uint8Array>>();
   const pagesMax = Math.max(1, Math.floor(FETCH_BYTES_MAX / pageBytes));
   let fetches = 0;
   let bytesFetched = 0;
 
-  const pass: PageLoader['pass'] = async (name, fetch, offset, length, signal) => {
+  const fetchExactly: PageLoader['pass'] = async ({ name }, fetch, offset, length, signal) => {
     throwIfAborted(signal);
     fetches += 1;
     const bytes = await fetch(offset, length, signal);
@@ -96,7 +97,7 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
     const first = group[0] as PageKey;
     const offset = first.page * pageBytes;
     const length = group.reduce((sum, key) => sum + key.length, 0);
-    return pass(first.object.name, fetch, offset, length, signal);
+    return fetchExactly(first.object, fetch, offset, length, signal);
   };
 
   const begin = (
@@ -145,8 +146,21 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
       });
     },
     isUnderWay,
-    pass,
+    pass(object, fetch, offset, length, signal) {
+      throwIfAborted(signal);
+      const range = `${offset} ${length} ${object.bytes} ${object.name}`;
+      const known = passing.get(range);
+      if (known?.isAbandoned === false) return known.join(signal);
+      const flight: Flight<Uint8Array> = new Flight(signal !== undefined, (wanted) =>
+        fetchExactly(object, fetch, offset, length, wanted).finally(
+          () => passing.get(range) === flight && passing.delete(range),
+        ),
+      );
+      passing.set(range, flight);
+      return flight.join(signal);
+    },
     forget(keys) {
+      passing.clear();
       for (const { id } of keys) flights.delete(id);
     },
   };

@@ -470,6 +470,31 @@ describe('limits', () => {
     expect(cache.stats()).toMatchObject({ overflows: 4, queuedBytes: 0 });
   });
 
+  it('reads of one range share a fetch although nothing is kept, until the object is deleted', async () => {
+    const { cache } = await opened(0, { bytesMax: 0 });
+    const { fetch, asked } = fetchOf(object);
+    let answer = (): void => undefined;
+    const answered = new Promise<void>((resolve) => {
+      answer = resolve;
+    });
+    const slow: typeof fetch = (...range) => fetch(...range).finally(() => answered);
+    const stop = new AbortController();
+    const leaving = cache.read(object, 5, 10, slow, stop.signal);
+    const reads = [10, 10, 11].map((length) => cache.read(object, 5, length, slow));
+    await expect.poll(() => asked.length).toBe(2);
+    stop.abort();
+    await expect(leaving).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
+    await cache.delete(object);
+    await cache.read(object, 5, 10, fetch);
+    answer();
+    const [first, second] = await Promise.all(reads);
+    first?.fill(0);
+    expectBytes(second, bytesOf(object, 5, 10));
+    await cache.read(object, 5, 10, fetch);
+    expect(asked).toHaveLength(4);
+    await cache.close();
+  });
+
   it('a budget of nothing caches nothing, leaves no file and reads all the same', async () => {
     const before = await opened(16);
     await before.cache.put(object, 0, bytesOf(object, 0, object.bytes));

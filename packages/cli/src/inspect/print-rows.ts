@@ -1,4 +1,5 @@
 /** Rows of a file, one per line: in columns for people, as JSON for programs. */
+import { copyBytes } from '@clortho/base';
 import { NEVER, type Row, type RowKind } from '@clortho/sst';
 import { jsonText } from '../output/stats-json.ts';
 import { bold, type Terminal } from '../output/terminal.ts';
@@ -51,7 +52,7 @@ class RowLines {
 
   async add(row: Row): Promise<void> {
     if (this.#waiting === undefined) await this.#write(this.#cells(row), row.value);
-    else this.#waiting.push(row);
+    else this.#waiting.push(this.#beginningOf(row));
     if (this.#waiting?.length === ROWS_MEASURED) await this.flush();
   }
 
@@ -68,6 +69,16 @@ class RowLines {
     const heading = [...titles.map((title, column) => this.#padded(title, column)), 'value'].join(GAP);
     await this.#terminal.write(`${bold(this.#terminal, heading)}\n`);
     for (const [at, row] of waiting.entries()) await this.#write(cells[at] ?? [], row.value);
+  }
+
+  /** Returns as much of a row as a line can show, and holds no more. */
+  #beginningOf(row: Row): Row {
+    const most = Math.max(16, this.#terminal.columns);
+    return {
+      ...row,
+      key: copyBytes(row.key.subarray(0, most)),
+      value: copyBytes(row.value.subarray(0, most)),
+    };
   }
 
   #cells({ key, timestamp, endTimestamp = NEVER, kind }: Row): string[] {

@@ -18,6 +18,7 @@ import { codecIdOf, decodeStoredBlock } from '../file/stored-block.ts';
 import { BLOCKS_MAX } from '../limits.ts';
 import type { Row } from '../row.ts';
 import type { BlockCache, CachePlace } from './block-cache.ts';
+import { Bookmarks } from './bookmarks.ts';
 import { checkPlace } from './check-place.ts';
 import { HeldStretches } from './held-stretches.ts';
 import { JoinedReads, type Stretch } from './joined-reads.ts';
@@ -44,9 +45,8 @@ export class BlockReader {
   /** Stretches that are being read, by the block that they are read for: scans that come to it together read it once. */
   readonly #stretches = new Map<number, Flight<Stretch>>();
   #joined: JoinedReads | undefined;
-  /** Where a cursor came into a block last. */
-  #lastOrdinal = -1;
-  #lastRow = 0;
+  /** Where cursors have been. */
+  readonly bookmarks: Bookmarks = new Bookmarks();
   /** What cursors have read ahead, for each other. */
   readonly held: HeldStretches = new HeldStretches();
   /** How much cursors may read at once as they move on. */
@@ -84,12 +84,10 @@ export class BlockReader {
     return this.keep(ordinal, this.#whole, 0);
   }
 
-  /** Hears at which row a cursor has come into a block. One that goes on from the last, as the pages of a scan do, makes no other use of it. */
+  /** Hears at which row a cursor has come into a block. One that goes on from another, as the pages of a scan do, makes no other use of it. */
   noteArrival(ordinal: number, row: number, direction: 1 | -1): void {
-    if (ordinal === this.#lastOrdinal && direction * (row - this.#lastRow) > 0)
+    if (this.bookmarks.arrive(ordinal, row, direction))
       this.#cache?.discount?.(this.#firstCacheKey + ordinal);
-    this.#lastOrdinal = ordinal;
-    this.#lastRow = row;
   }
 
   /** Tells whether {@link resident} would return a block, without using it. */

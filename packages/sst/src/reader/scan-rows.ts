@@ -42,28 +42,32 @@ export async function* scanRows(
   let key: Uint8Array | undefined;
   /** Backwards the newest version of a key comes last: it waits here for what follows. */
   let newest: Row | undefined;
-  let more = left > 0 && (await arrived(reverse ? cursor.seekLast() : cursor.seekFirst()));
-  for (; more && left > 0; more = left > 0 && (await arrived(move()))) {
-    if (cursor.timestamp > asOf) continue;
-    const same = key !== undefined && showsKey(cursor, key);
-    if (!same) {
-      key = cursor.keyBytes.subarray(cursor.keyStart, cursor.keyEnd);
-      if (newest !== undefined) {
+  try {
+    let more = left > 0 && (await arrived(reverse ? cursor.seekLast() : cursor.seekFirst()));
+    for (; more && left > 0; more = left > 0 && (await arrived(move()))) {
+      if (cursor.timestamp > asOf) continue;
+      const same = key !== undefined && showsKey(cursor, key);
+      if (!same) {
+        key = cursor.keyBytes.subarray(cursor.keyStart, cursor.keyEnd);
+        if (newest !== undefined) {
+          left -= 1;
+          yield newest;
+          newest = undefined;
+        }
+      }
+      if (reverse || !same) {
+        newest = isVisible(cursor, ranges, asOf)
+          ? rowOf(cursor, copyBytes(cursor.keyBytes, cursor.keyStart, cursor.keyEnd))
+          : undefined;
+      }
+      if (!reverse && newest !== undefined) {
         left -= 1;
         yield newest;
         newest = undefined;
       }
     }
-    if (reverse || !same) {
-      newest = isVisible(cursor, ranges, asOf)
-        ? rowOf(cursor, copyBytes(cursor.keyBytes, cursor.keyStart, cursor.keyEnd))
-        : undefined;
-    }
-    if (!reverse && newest !== undefined) {
-      left -= 1;
-      yield newest;
-      newest = undefined;
-    }
+    if (newest !== undefined && left > 0) yield newest;
+  } finally {
+    cursor.release();
   }
-  if (newest !== undefined && left > 0) yield newest;
 }

@@ -94,6 +94,8 @@ export class SstCursor implements BlockCursor {
   /** The rows of the block that are within the bounds. */
   #rowStart = 0;
   #rowEnd = 0;
+  /** Its first row in the block. */
+  #cameToRow = 0;
   /** Where the cursor wants to be while it waits for `load()`. */
   #waiting = false;
   /** Whether it stopped there only to let others have their turn. */
@@ -366,6 +368,8 @@ export class SstCursor implements BlockCursor {
    * under way fails with `CLORTHO_CLOSED`.
    */
   release(): void {
+    if (this.#block !== undefined && (this.#row !== this.#cameToRow || this.blocksRead > 1))
+      this.#blocks.bookmarks.leave(this.#ordinal, this.#cameToRow, this.#row);
     // In the pool they would keep a block alive that no budget counts.
     this.keyBytes = EMPTY_BYTES;
     this.valueBytes = EMPTY_BYTES;
@@ -477,8 +481,11 @@ export class SstCursor implements BlockCursor {
         if (block === undefined) return this.#wait(ordinal, wish);
         if (ordinal !== this.#ordinal) this.#enter(ordinal, block);
         const row = this.#visible(block, this.#find(block, wish), this.#direction);
-        if (this.#isNewInBlock) this.#blocks.noteArrival(ordinal, row, this.#direction);
-        this.#isNewInBlock = false;
+        if (this.#isNewInBlock) {
+          this.#isNewInBlock = false;
+          this.#cameToRow = row;
+          this.#blocks.noteArrival(ordinal, row, this.#direction);
+        }
         if (row >= this.#rowStart && row < this.#rowEnd) return this.#show(block, row);
       } else {
         this.blocksSkipped += 1;

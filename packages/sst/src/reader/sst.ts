@@ -211,7 +211,7 @@ export class Sst {
     const cursor = this.cursor();
     try {
       let step = cursor.seek(owned, asOf);
-      while (step === BLOCKED) step = await cursor.loadKey(signal);
+      while (step === BLOCKED && !cursor.awaitsAbove(owned)) step = await cursor.loadKey(signal);
       return step === ROW ? this.#visible(cursor, owned, asOf) : undefined;
     } finally {
       cursor.release();
@@ -230,9 +230,10 @@ export class Sst {
     if (!this.#tail.filter.mayContain(keyHash.low, keyHash.high)) return undefined;
     const cursor = this.cursor();
     const step = cursor.seek(key, asOf);
+    const isBlocked = step === BLOCKED && !cursor.awaitsAbove(key);
     const answer = step === ROW ? this.#visible(cursor, key, asOf) : undefined;
     cursor.release();
-    return step === BLOCKED ? BLOCKED : answer;
+    return isBlocked ? BLOCKED : answer;
   }
 
   /**
@@ -340,7 +341,7 @@ export class Sst {
   }
 
   /**
-   * Loads the blocks that may hold keys of `[start, end)` into the cache, several in one read. `claim` is asked with the
+   * Loads the blocks that may hold keys of `[start, end)` into the cache, up to `readAheadBytesMax` in one read. `claim` is asked with the
    * weight of each that was not there, and ends it by refusing. Returns how many stored bytes were taken in, which `onProgress`
    * hears on the way.
    *

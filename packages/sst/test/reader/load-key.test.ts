@@ -254,3 +254,17 @@ it('leaves nothing of the versions in a cursor that is used again', async () => 
   expect((await sst.get(KEY))?.timestamp).toBe(2);
   expect(sst.cursor().next()).toBe(BLOCKED);
 });
+
+it('a get does not go on into a block whose keys are all above its own', async () => {
+  const rows = ['a', 'b'].flatMap((name): Row[] => [
+    { key: encodeUtf8(`${name}/about`), timestamp: 100, kind: PUT, value: new Uint8Array(50) },
+    { key: encodeUtf8(`${name}/body`), timestamp: 10, kind: PUT, value: new Uint8Array(1 << 20) },
+  ]);
+  const { bytes } = encodeSst(rows, {});
+  const source = sourceOf(bytes);
+  const sst = await Sst.open(source, { size: bytes.length, cache: { cache: mapCache(), file: 0 } });
+  source.reads.length = 0;
+  expect(await sst.get(encodeUtf8('b/about'), { asOf: 50 })).toBeUndefined();
+  expect(sst.peek(encodeUtf8('b/about'), 50)).toBeUndefined();
+  expect(source.reads).toHaveLength(1);
+});
