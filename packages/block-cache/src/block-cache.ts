@@ -32,7 +32,7 @@ export interface BlockCacheOptions<V> {
   readonly bytesMax: number;
   /** Returns the weight of a value in bytes, overhead included: a positive integer, the same at every call. */
   readonly weigh: (value: V) => number;
-  /** The most evicted keys that are remembered; by default as many as there are cached values. */
+  /** The most evicted keys that are remembered; by default as many as there are cached values, or as would fill the cache, if those are more. */
   readonly ghostEntriesMax?: number | undefined;
   /** Is told of every value that is found, taken in, not admitted or removed. */
   readonly curve?: MissCurve | undefined;

@@ -18,7 +18,7 @@ import { invariant } from '@clortho/base';
 export interface Entry<V> {
   readonly key: number;
   value: V | undefined;
-  /** What the entry counts against the budget, in bytes; 0 for a ghost. */
+  /** What the entry counts against the budget, in bytes; of a ghost, what it did. */
   weight: number;
   /** Hits since the entry entered its queue, saturating at 3. */
   uses: number;

@@ -14,7 +14,7 @@
  * Invariants:
  * - The weights of resident entries, and what is lent, never sum to more than `bytesMax`. Nothing is evicted while anything is lent.
  * - A ghost holds a key and no value; there are at most as many ghosts as the limit, or, without one, as
- *   resident entries.
+ *   resident entries, or as would fill the main queue: a few heavy entries must not keep many light ones from ever coming back in time.
  * - Pinned entries wait in a queue of their own, which eviction never looks at; from there they go back to where they were.
  * - One table holds residents and ghosts, so a lookup is one probe.
  */
@@ -103,13 +103,16 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
     known.delete(entry.key);
   };
 
+  const hasTooManyGhosts = (): boolean =>
+    ghostEntriesMax === undefined
+      ? ghosts.entries > small.entries + main.entries && ghosts.bytes > bytesMax * (1 - SMALL_SHARE)
+      : ghosts.entries > ghostEntriesMax;
+
   const haunt = (entry: Entry<V>): void => {
     unlink(entry);
     entry.value = undefined;
-    entry.weight = 0;
     enqueue(ghosts, entry);
-    const limit = ghostEntriesMax ?? small.entries + main.entries;
-    while (ghosts.entries > limit) forget(ghosts.oldest as Entry<V>);
+    while (hasTooManyGhosts()) forget(ghosts.oldest as Entry<V>);
   };
 
   const evictFromSmall = (entry: Entry<V>): void => {

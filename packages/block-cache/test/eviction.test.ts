@@ -34,6 +34,19 @@ describe('eviction', () => {
     expect([cache.isProtected(-1), cache.isProtected(999)]).toEqual([true, false]);
   });
 
+  it('lets a loop over many light blocks take the place of a few heavy ones that were used once upon a time', () => {
+    const cache = blockCache<number>({ bytesMax: 1000, weigh: (weight) => weight });
+    for (let key = -1; key >= -20; key -= 1) {
+      cache.set(key, 50);
+      cache.protect(key);
+    }
+    const missesOfLoop = (): number =>
+      Array.from({ length: 600 }, (_, key) => key).filter(
+        (key) => cache.get(key) === undefined && cache.set(key, 1) === undefined,
+      ).length;
+    expect(Array.from({ length: 4 }, missesOfLoop).at(-1)).toBe(0);
+  });
+
   it('does not pass all of a large cache for one block, although each was used', () => {
     const blocks = 50_000;
     const cache = blockCache<number>({ bytesMax: blocks, weigh: () => 1 });

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { NOT_RESIDENT, type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { noise } from './support/noise.ts';
 
 const ROWS = 4000;
 /** Outputs are too large to be kept whole. */
@@ -49,6 +50,24 @@ describe('a merge into base', () => {
     expect(text(store.peek(keyOf(10)) as Uint8Array)).toBe('b10'.padEnd(60, '.'));
     expect(text(store.peek(keyOf(11)) as Uint8Array)).toBe('a11'.padEnd(60, '.'));
     await store.close();
+  });
+
+  it('leaves in memory the blocks of files whose tails had gone', async () => {
+    const backends = newBackends();
+    const families = { other: { kind: 'log' } } as const;
+    await using writer = await open('memory:', { ...quiet, ...backends, families });
+    await writer.write(rows(1, 'a'));
+    await writer.compact();
+    await using store = await open('memory:', { ...quiet, ...backends });
+    await store.warm();
+    for (let file = 0; file < 200; file += 1) {
+      await store.put(keyOf(file), noise(file, 6000), { family: 'other' });
+      for (let read = 0; read < 3; read += 1) await store.get(keyOf(file), { family: 'other' });
+    }
+    expect(resident(store, 0, ROWS)).toBe(0);
+    await store.write(rows(10, 'b'));
+    await store.compact();
+    expect(resident(store, 0, ROWS)).toBe(ROWS);
   });
 
   it('leaves in memory what was warmed while it ran', async () => {

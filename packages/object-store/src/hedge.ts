@@ -19,7 +19,7 @@ import type { ObjectCounters } from './object-store.ts';
 
 /** When to send a second request. */
 export interface HedgeOptions {
-  /** The share of requests that is expected to be answered without one; 0.95 by default. */
+  /** The share of requests that is expected to be answered without one; 0.95 by default. Below 0.9, ordinary requests use up the budget of the slow ones. */
   readonly quantile?: number | undefined;
   /** The shortest delay of a second request; 10 by default. */
   readonly delayMsMin?: number | undefined;

@@ -2,7 +2,7 @@
 import { virtualClock } from '@clortho/testkit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NO_GET, places } from '../src/backend/places.ts';
+import { HEDGES, type Lane, NO_GET, places } from '../src/backend/places.ts';
 
 test('slow requests of one lane leave half of the places to quick ones of the other', async () => {
   const clock = virtualClock();
@@ -95,4 +95,17 @@ test('writes go on while the gets of all lanes hang', async () => {
   const puts = Array.from({ length: 3 }, () => inPlace(NO_GET, () => clock.sleep(10), undefined));
   expect(await clock.advanceUntil(Promise.all(puts), 35)).toBe(true);
   expect(await clock.advanceUntil(Promise.all(gets), 5000)).toBe(true);
+});
+
+test('hedges of gets that hang, and hang as well, leave places to other gets and to writes', async () => {
+  const inPlace = places(72);
+  const begun = new Map<Lane, number>();
+  const hang = (lane: Lane): Promise<never> => {
+    begun.set(lane, (begun.get(lane) ?? 0) + 1);
+    return new Promise(() => undefined);
+  };
+  for (const lane of ['', HEDGES, 'merge', NO_GET] as const)
+    for (let count = 0; count < 100; count += 1) void inPlace(lane, () => hang(lane), undefined);
+  await virtualClock().advance(1);
+  expect([...begun.values()]).toEqual([64, 4, 3, 1]);
 });

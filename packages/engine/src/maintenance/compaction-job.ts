@@ -172,6 +172,7 @@ export async function runMerge(
   // What could not be written again is tried again when the floor rises once more, or when it is committed.
   const stopRenewing = keeper.onChange(() => void outputs.renew(signal).catch(() => undefined));
   try {
+    succession.reopenInputs(planned.files.get(family.record.number) ?? NO_FILES);
     const result = await run(job, io, options);
     succession.holdInputs();
     const added = await commitPlan(context, planned, family, plan, outputs, signal);

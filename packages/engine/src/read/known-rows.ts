@@ -26,6 +26,7 @@ import { MissCosts } from '../view/miss-costs.ts';
 import type { Tables } from '../view/tables.ts';
 import { holdsKey } from './file-bounds.ts';
 import { Lineages } from './lineages.ts';
+import { MissedKeys } from './missed-keys.ts';
 import { deletedUpTo } from './range-deletes.ts';
 import { hasExpired, type ReadTime } from './read-time.ts';
 import { RecentKeys } from './recent-keys.ts';
@@ -39,10 +40,6 @@ const FOLLOWED = 1;
 const PAST = 0;
 /** Larger values are not worth a copy: to find them is the least of what a read does. */
 const VALUE_BYTES_MAX = 4096;
-/** For so many bytes of rows it is remembered of one key that it was missed, in 4 bytes. */
-const BYTES_PER_MISSED = 128;
-/** So many go with the largest cache of rows that there is. */
-const MISSED_MAX = 2 ** 23;
 /** The part of the budget for filters of what was written. */
 const WRITTEN_FRACTION = 1 / 32;
 const SAMPLED_PER_SHARE = 256;
@@ -69,8 +66,7 @@ export class KnownRows implements RowShareholder {
   readonly #shareBytes: number;
   #rows: RowShares;
   readonly #hash: Hash64 = { low: 0, high: 0 };
-  /** Of the last keys that were read and not known, half of the hash, by the other half. */
-  #missed: Uint32Array | undefined;
+  #missed: MissedKeys | undefined;
   readonly #written: RecentKeys;
   readonly #credit = new TellingCredit();
   #hits = 0;
@@ -287,19 +283,11 @@ export class KnownRows implements RowShareholder {
 
   /** Notes that a key is not known, and tells whether it was not before, lately. */
   #wasMissed(low: number, high: number): boolean {
-    this.#missed ??= new Uint32Array(missedFor(this.#rows.count * this.#shareBytes));
-    const slot = low & (this.#missed.length - 1);
-    const wasMissed = this.#missed[slot] === high >>> 0;
-    this.#missed[slot] = high;
-    return wasMissed;
+    this.#missed ??= new MissedKeys(this.#rows.count * this.#shareBytes);
+    return this.#missed.knocks(low, high);
   }
 }
 
 function isLog({ record }: Family): boolean {
   return record.kind !== 'kv';
-}
-
-/** Returns how many keys that were missed are remembered beside so many bytes of rows, a power of two. */
-function missedFor(bytes: number): number {
-  return 2 ** Math.floor(Math.log2(Math.min(MISSED_MAX, Math.max(1, bytes / BYTES_PER_MISSED))));
 }

@@ -5,7 +5,7 @@
  *              come through    │ now └── ahead ──┘       together with the present one, as many blocks as it is taken to go on for
  *
  * Invariants:
- * - Only files that the scan would open by going on are, and only where that pushes out no other.
+ * - Only files that the scan would open by going on are, and only where they last until then.
  * - Nothing fails for being early: a scan that comes to a file opens it again, and is told what is wrong with it.
  */
 import { expiredFloor } from './read-time.ts';

@@ -11,13 +11,14 @@
  * - They are protected where that block was: a merge does not leave what is hot to the next scan.
  * - They are indexed, too, where most rows of the inputs were: output by output until a reader has fetched a block itself, then after all blocks.
  * - Inputs go early where memory is tight: they are not worth another block, nor the index.
- * - No request leaves this machine for them. Outputs that lie on it are read again; others are held from their upload until the blocks are
+ * - Blocks may outlast the tail of their file, which tells their keys: such an input is opened again beside the merge.
+ * - No request leaves this machine for blocks. Outputs that lie on it are read again; others are held from their upload until the blocks are
  *   there, {@link HELD_BYTES_MAX} of them at most.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
 import { type Clock, Pace } from '@clortho/base';
 import { type CompactionFile, compareUppers } from '@clortho/compaction';
-import type { FileEntry } from '@clortho/manifest';
+import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
 import { holdsKey, isBelowUpper, spans } from '../read/file-bounds.ts';
 import { isWorthIndexing } from './hash-index.ts';
@@ -25,6 +26,8 @@ import type { OpenedFromBytes, Tables } from './tables.ts';
 
 /** The most that one merge holds. */
 const HELD_BYTES_MAX = 64 * 1024 * 1024;
+/** Fewer blocks are not worth the request for a tail. */
+const REOPENED_BLOCKS_MIN = 4;
 /** How long blocks are looked at, or decoded, in one turn. */
 const SLICE_MS = 1;
 
@@ -72,6 +75,20 @@ export class Succession {
     this.#clock = clock;
     this.#inputs = inputs;
     this.#runs = runsOf(inputs);
+  }
+
+  /** Begins to open those inputs among `files` whose blocks have outlasted their tails. */
+  reopenInputs(files: FamilyFiles): void {
+    const closed = this.#inputs.filter((input) => input.tier !== 'history' && !this.#tables.isRead(input));
+    const ids = new Set(closed.map(({ id }) => id));
+    for (const tier of new Set(closed.map((input) => input.tier))) {
+      for (const file of files[tier]) {
+        if (!ids.has(file.id)) continue;
+        const cached = file.blocks - this.#tables.missingBlocks(file, 0, file.blocks);
+        // One that fails stays cold: the merge reads it as well, and tells what is wrong with it.
+        if (cached >= REOPENED_BLOCKS_MIN) this.#tables.open(file).catch(() => undefined);
+      }
+    }
   }
 
   /**

@@ -33,8 +33,12 @@ const AT_ONCE_BYTES_MAX = 128 * 1024;
 /** It may need one block only: not of more than so many, nor of more files at a time. */
 const AT_ONCE_BLOCKS_MAX = 16;
 const AT_ONCE_FILES_MAX = 16;
-/** They stay with their tails, while open files take no more than this part of their budget. */
+/** They stay with their tails, while open files take no more than this part of their budget; then their blocks go to the cache. */
 const AT_ONCE_FRACTION = 1 / 2;
+/** The part of a full cache that is on probation: what is new there lasts until as much more has come. */
+const PROBATION_FRACTION = 1 / 10;
+/** A scan opens no more files ahead. */
+const SCANNED_AHEAD_MAX = 16;
 /** The part of the memory that readers may fill between two steps of a succession. */
 const TIGHT_FRACTION = 1 / 64;
 /** Fewer files are not searched for strays. */
@@ -125,7 +129,7 @@ export class Tables implements Shareholder {
     return this.#find(file)?.sst();
   }
 
-  /** Tells whether the file was read since it is open: only then any of its blocks are in memory one by one. */
+  /** Tells whether the file was read since it is open: only then any of its blocks can be found in memory one by one. */
   isRead(file: Pick<FileEntry, 'id'>): boolean {
     return this.#find(file)?.isRead === true;
   }
@@ -298,15 +302,28 @@ export class Tables implements Shareholder {
   #isReadAtOnce({ bytes, blocks, content }: FileEntry): boolean {
     if (this.isLocal || content !== undefined || this.#opening.size > AT_ONCE_FILES_MAX) return false;
     if (bytes > AT_ONCE_BYTES_MAX || blocks > AT_ONCE_BLOCKS_MAX) return false;
+    return this.#mayHold(bytes) || AT_ONCE_FILES_MAX * bytes <= PROBATION_FRACTION * this.#context.cacheBytes;
+  }
+
+  #mayHold(bytes: number): boolean {
     return (
       this.#open.stats().bytes + this.#opening.size * bytes <= AT_ONCE_FRACTION * this.#context.tableBytes
     );
   }
 
   async #openAtOnce(file: FileEntry, number: number, signal: AbortSignal | undefined): Promise<OpenFile> {
+    const isHeld = this.#mayHold(file.bytes);
     const bytes = copyBytes(await this.#sourceOf(file).read(0, file.bytes, signal));
-    const { sst } = await this.#openFrom(file, number, bytes);
-    return OpenFile.ofTail(sst, bytes.length);
+    const { sst, release } = await this.#openFrom(file, number, bytes);
+    if (isHeld) return OpenFile.ofTail(sst, bytes.length);
+    release();
+    try {
+      sst.warm(bytes);
+    } catch (error) {
+      // Whoever needs that block reads it again, and is told what is wrong with it.
+      if (!isClorthoError(error, 'CLORTHO_CORRUPT')) throw error;
+    }
+    return OpenFile.ofTail(sst);
   }
 
   /** As {@link open}, but one that would push out others is the caller's alone. */
@@ -315,10 +332,10 @@ export class Tables implements Shareholder {
     return Sst.open(this.#sourceOf(file), this.#options(file, this.#numberOf(file)), signal);
   }
 
-  /** Begins to open a file that may soon be asked for, if it pushes out no other and not many are being opened. */
+  /** Begins to open a file that may soon be asked for, if it will last until then and not many are being opened. */
   openAhead(file: FileEntry, signal: AbortSignal | undefined, withBlocks = false): void {
     if (this.#opening.size >= OPENINGS_AHEAD_MAX || this.#opening.has(file.id)) return;
-    if (this.#find(file) !== undefined || !this.hasRoomFor(file)) return;
+    if (this.#find(file) !== undefined || !(this.hasRoomFor(file) || this.#lastsOnProbation(file))) return;
     const stop = new AbortController();
     this.#ahead.set(file.id, stop);
     // Whoever needs it asks again, and is told what is wrong with it.
@@ -328,6 +345,13 @@ export class Tables implements Shareholder {
       forget,
       forget,
     );
+  }
+
+  /** Tells whether the others that are opened ahead with it would leave a file in a full cache. */
+  #lastsOnProbation(file: FileEntry): boolean {
+    const weight = tailWeightOf(file);
+    const together = Math.max(SCANNED_AHEAD_MAX * weight, 2 * (this.#openingBytes + weight));
+    return together <= PROBATION_FRACTION * this.#context.tableBytes;
   }
 
   /**
@@ -393,9 +417,10 @@ export class Tables implements Shareholder {
   /** Returns how many of the blocks `[first, end)` of a file are not cached. */
   missingBlocks({ id }: FileEntry, first: number, end: number): number {
     const number = this.#numbers.get(id);
+    if (number === undefined) return end - first;
     let missing = 0;
     for (let ordinal = first; ordinal < end; ordinal += 1)
-      if (number === undefined || !this.#blocks.has(number + ordinal)) missing += 1;
+      if (!this.#blocks.has(number + ordinal)) missing += 1;
     return missing;
   }
 

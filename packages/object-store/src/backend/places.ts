@@ -12,14 +12,18 @@
  * - A lane takes a place while it has fewer than eight times as many as are free, so of many, one whose requests hang leaves a ninth to the others
  *   (Choudhury and Hahne, "Dynamic Queue Length Thresholds for Shared-Memory Packet Switches", 1998).
  * - Of more than eight places, gets never take the last one, in however many lanes they hang.
+ * - Hedges take half of what the others leave: they come when those hang, and may hang as well.
  */
 import { throwIfAborted, WaitingLine } from '@clortho/base';
 
 /** The lane of all requests but gets. */
 export const NO_GET: unique symbol = Symbol('no get');
 
+/** The lane of second requests for gets that take long. */
+export const HEDGES: unique symbol = Symbol('hedges');
+
 /** Where a request waits: gets in the lane that their caller has named. */
-export type Lane = string | typeof NO_GET;
+export type Lane = string | typeof NO_GET | typeof HEDGES;
 
 /** Runs `task` once it has a place; throws `CLORTHO_ABORTED` if `signal` aborts before. */
 export type InPlace = <T>(lane: Lane, task: () => Promise<T>, signal: AbortSignal | undefined) => Promise<T>;
@@ -34,15 +38,17 @@ class Requests {
   readonly waiting = new WaitingLine();
   /** How many free places it leaves to others in any case. */
   readonly #spared: number;
+  readonly #placedPerFree: number;
 
-  constructor(turn: number, spared: number) {
-    this.#spared = spared;
+  constructor(lane: Lane, turn: number, count: number) {
+    this.#spared = lane !== NO_GET && count > PLACED_PER_FREE ? 1 : 0;
+    this.#placedPerFree = lane === HEDGES ? 1 : PLACED_PER_FREE;
     this.turn = turn;
   }
 
   /** Tells whether it may have one of so many free places. */
   mayTake(free: number): boolean {
-    return this.placed < PLACED_PER_FREE * (free - this.#spared);
+    return this.placed < this.#placedPerFree * (free - this.#spared);
   }
 
   /** Gives a place to the first that waits; there is one. */
@@ -71,7 +77,7 @@ export function places(count: number): InPlace {
   };
   return async (lane, task, signal) => {
     throwIfAborted(signal);
-    const own = lanes.get(lane) ?? new Requests(++turns, lane !== NO_GET && count > PLACED_PER_FREE ? 1 : 0);
+    const own = lanes.get(lane) ?? new Requests(lane, ++turns, count);
     lanes.set(lane, own);
     const isFree = own.mayTake(free);
     if (isFree) {

@@ -2,7 +2,7 @@
 import type { Readable } from 'node:stream';
 import { ClorthoError } from '@clortho/base';
 import { absentError, type BackendGet, rangeEnd } from '../backend/object-backend.ts';
-import { NO_GET } from '../backend/places.ts';
+import { HEDGES } from '../backend/places.ts';
 import type { FirstRequest, Hedge, HedgedSend } from '../hedge.ts';
 import { compareKeys, isKey } from '../key.ts';
 import type { ObjectCounters, ObjectEntry } from '../object-store.ts';
@@ -95,7 +95,7 @@ export function s3Reads(
     };
     // A second request does not wait behind the GETs that came after the first.
     const send: HedgedSend<Uint8Array | undefined> = (stop, first) =>
-      connection.request(stop, (tools) => attempt(tools, first), first === undefined ? NO_GET : lane);
+      connection.request(stop, (tools) => attempt(tools, first), first === undefined ? HEDGES : lane);
     const hedged = (): Promise<Uint8Array | undefined> =>
       hedge?.run(signal, send, length) ?? connection.request(signal, attempt, lane);
     const found = length === 0 ? undefined : await hedged();
