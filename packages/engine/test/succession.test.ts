@@ -64,6 +64,7 @@ describe('a merge into base', () => {
       await store.put(keyOf(file), noise(file, 6000), { family: 'other' });
       for (let read = 0; read < 3; read += 1) await store.get(keyOf(file), { family: 'other' });
     }
+    await store.compact();
     expect(resident(store, 0, ROWS)).toBe(0);
     await store.write(rows(10, 'b'));
     await store.compact();
