@@ -51,6 +51,7 @@ describe('a batch', () => {
     for (let round = 0; round < 4; round += 1) {
       const spent = await spentBy(store, async () => {
         for (let index = 0; index < COMMITS; index += 1) await store.put(`key/${round}/${index}`, 'value');
+        await systemClock.sleep(0); // The last commit does not wait for the checkpoint that it has begun.
       });
       expect(spent).toMatchObject({
         puts: COMMITS + COMMITS / EDITS_PER_CHECKPOINT,

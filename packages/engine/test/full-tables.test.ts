@@ -13,14 +13,18 @@ const ROWS_PER_FILE = 100;
 const keyOf = (row: number): string => `k${String(row).padStart(6, '0')}`;
 
 /** Returns a log of many runs, and a handle that has read none of it, and has written so many files of another one. */
-async function newScene(runs: 'overlapping' | 'disjoint', written: number, tableBytes = 4 * MIB) {
+async function newScene(
+  runs: 'overlapping' | 'disjoint',
+  written: number,
+  { tableBytes = 4 * MIB, valueAt = (row: number): Uint8Array => noise(row, 100), blockBytes = 4096 } = {},
+) {
   const backends = newBackends();
   const options: OpenOptions = {
     ...backends,
     compaction: 'manual',
     families: { cold: { kind: 'log' }, other: { kind: 'log' } },
     tableBytes,
-    tuning: { threads: 0, blockBytes: 4096 },
+    tuning: { threads: 0, blockBytes },
   };
   await using writer = await open('memory:', options);
   for (let file = 0; file < FILES; file += 1) {
@@ -28,7 +32,7 @@ async function newScene(runs: 'overlapping' | 'disjoint', written: number, table
       runs === 'disjoint' ? file * ROWS_PER_FILE + row : row * FILES + file,
     );
     await writer.write(
-      rows.map((row) => ({ type: 'put', family: 'cold', key: keyOf(row), value: noise(row, 100) })),
+      rows.map((row) => ({ type: 'put', family: 'cold', key: keyOf(row), value: valueAt(row) })),
     );
   }
   const seen = { gets: 0, underWay: 0, atOnce: 0 };
@@ -57,7 +61,7 @@ it.each([0, 300])(
 );
 
 it('files that would push each other out are not opened ahead', async () => {
-  const { store, seen } = await newScene('overlapping', 100, MIB / 4);
+  const { store, seen } = await newScene('overlapping', 100, { tableBytes: MIB / 4 });
   expect(await store.get(keyOf(50 * FILES), { family: 'cold' })).toBeDefined();
   expect(seen.atOnce).toBeLessThanOrEqual(2);
 });
@@ -65,7 +69,8 @@ it('files that would push each other out are not opened ahead', async () => {
 it.each([0, 300])('a scan takes each small file in one request, after %i other files', async (written) => {
   const { store, seen } = await newScene('disjoint', written);
   expect(await rowsOf(store.scan({ family: 'cold' }))).toHaveLength(FILES * ROWS_PER_FILE);
-  expect(seen.gets).toBe(FILES);
+  // Of the first two, which are not opened ahead, it may take the tail and then one block and more.
+  expect(seen.gets).toBeLessThanOrEqual(FILES + (written > 0 ? 6 : 0));
 });
 
 it('a damaged block of such a file fails only the scans that come to it', async () => {
@@ -78,4 +83,34 @@ it('a damaged block of such a file fails only the scans that come to it', async 
   const last = store.scan({ family: 'cold', gte: keyOf(ROWS_PER_FILE * FILES - 10) });
   expect(await rowsOf(last)).toHaveLength(10);
   await expect(rowsOf(store.scan({ family: 'cold' }))).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
+});
+
+it('a short scan takes no more than the tail of such a file, and its block', async () => {
+  const { store } = await newScene('disjoint', 300);
+  await rowsOf(store.scan({ family: 'cold', gte: keyOf(1000), limit: 1 }));
+  expect((await store.stats()).blockCache.entries).toBe(1);
+});
+
+it('small files whose blocks are large are not decoded before they are needed', async () => {
+  const { store } = await newScene('disjoint', 300, {
+    valueAt: () => new Uint8Array(8000),
+    blockBytes: MIB / 8,
+  });
+  const most = 5 * ROWS_PER_FILE + 1;
+  await rowsOf(store.scan({ family: 'cold', limit: most }));
+  expect((await store.stats()).blockCache.bytes).toBeLessThan(8000 * (most + ROWS_PER_FILE / 2));
+});
+
+it('a scan whose blocks are cached takes only the tails of files that were pushed out', async () => {
+  const { store } = await newScene('disjoint', 300);
+  await rowsOf(store.scan({ family: 'cold' }));
+  for (let file = 0; file < 300; file += 1) {
+    await store.put(keyOf(file), noise(file, 20_000), { family: 'other' });
+    for (let read = 0; read < 3; read += 1) await store.get(keyOf(file), { family: 'other' });
+  }
+  const before = (await store.stats()).objects;
+  await rowsOf(store.scan({ family: 'cold' }));
+  const after = (await store.stats()).objects;
+  expect(after.gets - before.gets).toBe(FILES);
+  expect(after.bytesGot - before.bytesGot).toBeLessThan((FILES * ROWS_PER_FILE * 100) / 4);
 });

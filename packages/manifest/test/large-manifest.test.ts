@@ -53,14 +53,14 @@ it('costs the same to change and a moment to load with 100,000 files', async () 
 const MANY = 20_000;
 const STEP_FILES_MAX = 2048;
 
-/** Returns a context whose clock moves a millisecond with every look, and how many turns it was asked for. */
+/** Returns a context whose clock has moved by more than a stretch at every look, and how many turns it was asked for. */
 function hurriedContext(): { context: ManifestContext; turns: () => number } {
   let [nowMs, turns] = [0, 0];
   const sleep = (ms: number): Promise<void> => {
     turns += 1;
     return systemClock.sleep(ms);
   };
-  const clock = { ...systemClock, monotonic: () => ++nowMs, sleep };
+  const clock = { ...systemClock, monotonic: () => (nowMs += 5), sleep };
   return { context: { ...memoryContext(), clock }, turns: () => turns };
 }
 

@@ -104,8 +104,9 @@ test('hedges of gets that hang, and hang as well, leave places to other gets and
     begun.set(lane, (begun.get(lane) ?? 0) + 1);
     return new Promise(() => undefined);
   };
+  const requests: Promise<never>[] = [];
   for (const lane of ['', HEDGES, 'merge', NO_GET] as const)
-    for (let count = 0; count < 100; count += 1) void inPlace(lane, () => hang(lane), undefined);
-  await virtualClock().advance(1);
-  expect([...begun.values()]).toEqual([64, 4, 3, 1]);
+    for (let count = 0; count < 100; count += 1) requests.push(inPlace(lane, () => hang(lane), undefined));
+  expect(await virtualClock().advanceUntil(Promise.race(requests), 1)).toBe(false);
+  expect([...begun.values()]).toEqual([64, 6, 1, 1]);
 });

@@ -477,7 +477,7 @@ describe('limits', () => {
     const answered = new Promise<void>((resolve) => {
       answer = resolve;
     });
-    const slow: typeof fetch = (...range) => fetch(...range).finally(() => answered);
+    const slow: typeof fetch = (...range) => fetch(...range).then((bytes) => answered.then(() => bytes));
     const stop = new AbortController();
     const leaving = cache.read(object, 5, 10, slow, stop.signal);
     const reads = [10, 10, 11].map((length) => cache.read(object, 5, length, slow));

@@ -58,9 +58,9 @@ export const PAST_MUTANTS: readonly Mutant[] = [
     name: 'a file of History has ended one microsecond early',
     edits: [
       {
-        file: 'engine/dist/read/read-time.js',
-        find: 'file.maxEndTimestamp <= asOf',
-        replace: 'file.maxEndTimestamp <= asOf + 1',
+        file: 'engine/dist/read/history-order.js',
+        find: 'file.maxEndTimestamp <= timestamp',
+        replace: 'file.maxEndTimestamp <= timestamp + 1',
       },
     ],
     runsMax: 400,

@@ -13,6 +13,9 @@
 import { partitionPoint } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 
+/** To sort a larger part of the files takes longer than to look at all. */
+const SORTED_FRACTION = 1 / 8;
+
 /** The files of one state of History. */
 class HistoryOrder {
   /** By the last ends of their rows. */
@@ -40,12 +43,17 @@ class HistoryOrder {
     return partitionPoint(this.byLastEnd, (file) => file.maxEndTimestamp <= timestamp);
   }
 
-  /** Returns those files in the order of History, without a look at the others. */
+  /** Returns those files in the order of History; a few, without a look at the others. */
   endingAfter(timestamp: number): readonly FileEntry[] {
     const first = this.firstAfter(timestamp);
     if (first === 0) return this.#history;
-    if (this.#ending.length !== this.#places.length - first)
-      this.#ending = Array.from(this.#places.slice(first).sort(), (at) => this.#history[at] as FileEntry);
+    const count = this.#places.length - first;
+    if (this.#ending.length === count) return this.#ending;
+    const leastEnd = this.byLastEnd[first]?.maxEndTimestamp ?? 0;
+    this.#ending =
+      count > SORTED_FRACTION * this.#places.length
+        ? this.#history.filter((file) => file.maxEndTimestamp >= leastEnd)
+        : Array.from(this.#places.slice(first).sort(), (at) => this.#history[at] as FileEntry);
     return this.#ending;
   }
 }

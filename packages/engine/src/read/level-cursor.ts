@@ -208,7 +208,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   }
 
   #openAhead(signal: AbortSignal | undefined): void {
-    for (let ahead = 1; ahead <= 1 + this.#filesUnread; ahead += 1) {
+    for (let ahead = this.#cursor === undefined ? 0 : 1; ahead <= 1 + this.#filesUnread; ahead += 1) {
       const file = this.#files[this.#index + (this.#forward ? ahead : -ahead)];
       if (file !== undefined) this.#tables.openAhead(file, signal, this.#cursors.needsAll(file));
     }

@@ -26,8 +26,6 @@ import type { OpenedFromBytes, Tables } from './tables.ts';
 
 /** The most that one merge holds. */
 const HELD_BYTES_MAX = 64 * 1024 * 1024;
-/** Fewer blocks are not worth the request for a tail. */
-const REOPENED_BLOCKS_MIN = 4;
 /** How long blocks are looked at, or decoded, in one turn. */
 const SLICE_MS = 1;
 
@@ -81,14 +79,8 @@ export class Succession {
   reopenInputs(files: FamilyFiles): void {
     const closed = this.#inputs.filter((input) => input.tier !== 'history' && !this.#tables.isRead(input));
     const ids = new Set(closed.map(({ id }) => id));
-    for (const tier of new Set(closed.map((input) => input.tier))) {
-      for (const file of files[tier]) {
-        if (!ids.has(file.id)) continue;
-        const cached = file.blocks - this.#tables.missingBlocks(file, 0, file.blocks);
-        // One that fails stays cold: the merge reads it as well, and tells what is wrong with it.
-        if (cached >= REOPENED_BLOCKS_MIN) this.#tables.open(file).catch(() => undefined);
-      }
-    }
+    for (const tier of new Set(closed.map((input) => input.tier)))
+      for (const file of files[tier]) if (ids.has(file.id)) this.#tables.reopen(file);
   }
 
   /**

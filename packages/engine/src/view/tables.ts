@@ -33,12 +33,16 @@ const AT_ONCE_BYTES_MAX = 128 * 1024;
 /** It may need one block only: not of more than so many, nor of more files at a time. */
 const AT_ONCE_BLOCKS_MAX = 16;
 const AT_ONCE_FILES_MAX = 16;
-/** They stay with their tails, while open files take no more than this part of their budget; then their blocks go to the cache. */
+/** They stay with their tails, while open files take no more than this part of their budget; then their blocks go to the cache, … */
 const AT_ONCE_FRACTION = 1 / 2;
+/** … unless they are larger than this once they are decoded. */
+const AT_ONCE_RAW_BYTES_MAX = 512 * 1024;
 /** The part of a full cache that is on probation: what is new there lasts until as much more has come. */
 const PROBATION_FRACTION = 1 / 10;
 /** A scan opens no more files ahead. */
 const SCANNED_AHEAD_MAX = 16;
+/** Fewer blocks are not worth the request for a tail. */
+const REOPENED_BLOCKS_MIN = 4;
 /** The part of the memory that readers may fill between two steps of a succession. */
 const TIGHT_FRACTION = 1 / 64;
 /** Fewer files are not searched for strays. */
@@ -262,7 +266,7 @@ export class Tables implements Shareholder {
     const known = this.#open.get(number);
     if (known !== undefined) return known.sst();
     const read = async (until: AbortSignal | undefined): Promise<OpenFile> =>
-      withBlocks && this.#isReadAtOnce(file)
+      withBlocks && this.#isReadAtOnce(file, closing !== undefined)
         ? this.#openAtOnce(file, number, until)
         : OpenFile.ofTail(await Sst.open(this.#sourceOf(file), this.#options(file, number), until));
     const load = (wanted: AbortSignal | undefined): Promise<OpenFile> =>
@@ -299,10 +303,21 @@ export class Tables implements Shareholder {
     this.#open.load(number, load).then(end, end);
   }
 
-  #isReadAtOnce({ bytes, blocks, content }: FileEntry): boolean {
+  /** One that cannot be held is worth it where a scan will come through all of it: such a one opens it ahead. */
+  #isReadAtOnce(file: FileEntry, isAhead: boolean): boolean {
+    const { bytes, blocks, content } = file;
     if (this.isLocal || content !== undefined || this.#opening.size > AT_ONCE_FILES_MAX) return false;
     if (bytes > AT_ONCE_BYTES_MAX || blocks > AT_ONCE_BLOCKS_MAX) return false;
-    return this.#mayHold(bytes) || AT_ONCE_FILES_MAX * bytes <= PROBATION_FRACTION * this.#context.cacheBytes;
+    if (this.#mayHold(bytes)) return true;
+    return isAhead && this.#mayDecode(bytes) && this.missingBlocks(file, 0, blocks) === blocks;
+  }
+
+  /** Tells whether so many bytes of blocks are decoded in no time, and last in the cache beside those of other such files. */
+  #mayDecode(bytes: number): boolean {
+    return (
+      bytes <=
+      Math.min(AT_ONCE_RAW_BYTES_MAX, (PROBATION_FRACTION * this.#context.cacheBytes) / AT_ONCE_FILES_MAX)
+    );
   }
 
   #mayHold(bytes: number): boolean {
@@ -315,7 +330,7 @@ export class Tables implements Shareholder {
     const isHeld = this.#mayHold(file.bytes);
     const bytes = copyBytes(await this.#sourceOf(file).read(0, file.bytes, signal));
     const { sst, release } = await this.#openFrom(file, number, bytes);
-    if (isHeld) return OpenFile.ofTail(sst, bytes.length);
+    if (isHeld || !this.#mayDecode(sst.summary.rawBytes)) return OpenFile.ofTail(sst, bytes.length);
     release();
     try {
       sst.warm(bytes);
@@ -335,7 +350,9 @@ export class Tables implements Shareholder {
   /** Begins to open a file that may soon be asked for, if it will last until then and not many are being opened. */
   openAhead(file: FileEntry, signal: AbortSignal | undefined, withBlocks = false): void {
     if (this.#opening.size >= OPENINGS_AHEAD_MAX || this.#opening.has(file.id)) return;
-    if (this.#find(file) !== undefined || !(this.hasRoomFor(file) || this.#lastsOnProbation(file))) return;
+    // To ask is no use of it: a scan asks with every load.
+    if (this.#open.has(this.#numbers.get(file.id) ?? -1)) return;
+    if (!this.hasRoomFor(file) && !this.#lastsOnProbation(file)) return;
     const stop = new AbortController();
     this.#ahead.set(file.id, stop);
     // Whoever needs it asks again, and is told what is wrong with it.
@@ -345,6 +362,14 @@ export class Tables implements Shareholder {
       forget,
       forget,
     );
+  }
+
+  /** Begins to open a file of whose blocks several are cached, if it pushes out none that is protected or being opened. */
+  reopen(file: FileEntry): void {
+    if (file.blocks - this.missingBlocks(file, 0, file.blocks) < REOPENED_BLOCKS_MIN) return;
+    const lasts = this.#openingBytes + tailWeightOf(file) <= PROBATION_FRACTION * this.#context.tableBytes;
+    // Whoever needs it asks again, and is told what is wrong with it.
+    if (lasts || this.shedFor(file)) this.open(file).catch(() => undefined);
   }
 
   /** Tells whether the others that are opened ahead with it would leave a file in a full cache. */

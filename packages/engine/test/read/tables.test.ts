@@ -1,7 +1,7 @@
 /** What open files leave behind. */
-import { encodeUtf8 } from '@clortho/base';
+import { encodeUtf8, systemClock } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import { encodeBatch, PUT } from '@clortho/sst';
+import { encodeBatch, encodeSst, PUT, type Row } from '@clortho/sst';
 import { expect, it } from 'vitest';
 import { newTables } from '../support/new-tables.ts';
 
@@ -20,4 +20,43 @@ it('files that are neither listed nor open are forgotten once they are many; the
   expect(await findsItsBlock('1999')).toBe(true);
   expect(await findsItsBlock('500')).toBe(true);
   expect(await findsItsBlock('501')).toBe(false);
+});
+
+/** Returns the entry of a file that brings so many blocks along. */
+function fileOf(id: string, blocks: number): FileEntry {
+  const value = new Uint8Array(2000);
+  const rows = Array.from(
+    { length: blocks },
+    (_, row): Row => ({ key: Uint8Array.of(row), timestamp: 1, kind: PUT, value }),
+  );
+  const { bytes: content, summary } = encodeSst(rows, { blockBytes: 1024 });
+  return {
+    id,
+    content,
+    bytes: content.length,
+    tailBytes: summary.tailBytes,
+    blocks: summary.blocks,
+  } as FileEntry;
+}
+
+it('to have a file opened ahead again and again does not make it outlast others', async () => {
+  const tables = newTables(1 << 20, 100_000);
+  const file = fileOf('ahead', 1);
+  await tables.open(file);
+  for (let load = 0; load < 5; load += 1) tables.openAhead(file, undefined);
+  for (let id = 0; id < 200; id += 1) await tables.open(fileOf(`${id}`, 1));
+  expect(tables.get(file)).toBeUndefined();
+});
+
+it('of files whose blocks have outlasted them, no more are opened again than stay open', async () => {
+  const tables = newTables(64 << 20, 100_000);
+  const files = Array.from({ length: 200 }, (_, id) => fileOf(`${id}`, id === 0 ? 3 : 4));
+  for (const file of files) await (await tables.open(file)).loadBlocks(0, file.blocks, () => true);
+  const closed = files.filter((file) => !tables.isRead(file));
+  const { loads } = tables.openStats;
+  for (const file of closed) tables.reopen(file);
+  await systemClock.sleep(0);
+  const reopened = closed.filter((file) => tables.isRead(file));
+  expect(reopened[0]).toBe(files[1]);
+  expect(tables.openStats.loads - loads).toBe(reopened.length);
 });

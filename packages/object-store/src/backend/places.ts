@@ -11,8 +11,8 @@
  *   Lanes that have equally many take turns.
  * - A lane takes a place while it has fewer than eight times as many as are free, so of many, one whose requests hang leaves a ninth to the others
  *   (Choudhury and Hahne, "Dynamic Queue Length Thresholds for Shared-Memory Packet Switches", 1998).
+ * - For hedges it is four times: they come when other gets hang, and may hang as well, so they leave a place to further lanes.
  * - Of more than eight places, gets never take the last one, in however many lanes they hang.
- * - Hedges take half of what the others leave: they come when those hang, and may hang as well.
  */
 import { throwIfAborted, WaitingLine } from '@clortho/base';
 
@@ -42,7 +42,7 @@ class Requests {
 
   constructor(lane: Lane, turn: number, count: number) {
     this.#spared = lane !== NO_GET && count > PLACED_PER_FREE ? 1 : 0;
-    this.#placedPerFree = lane === HEDGES ? 1 : PLACED_PER_FREE;
+    this.#placedPerFree = lane === HEDGES ? PLACED_PER_FREE / 2 : PLACED_PER_FREE;
     this.turn = turn;
   }
 
