@@ -74,14 +74,15 @@ it.each([0, 300])('a scan takes each small file in one request, after %i other f
 });
 
 it('a damaged block of such a file fails only the scans that come to it', async () => {
-  const { store, backends } = await newScene('disjoint', 300);
+  const { store, backends, seen } = await newScene('disjoint', 300);
   const cold = (await store.stats()).shards[0]?.families.find(({ family }) => family === 'cold');
   const key = `sst/${cold?.entries[0]?.id}.sst`;
   const bytes = await backends.objects.get(key);
   await backends.objects.delete([key]);
-  await backends.objects.put(key, bytes.with(100, ~(bytes[100] as number)));
-  const last = store.scan({ family: 'cold', gte: keyOf(ROWS_PER_FILE * FILES - 10) });
-  expect(await rowsOf(last)).toHaveLength(10);
+  await backends.objects.put(key, bytes.with(9000, ~(bytes[9000] as number)));
+  const before = store.scan({ family: 'cold', lte: keyOf((FILES - 1) * ROWS_PER_FILE) });
+  expect(await rowsOf(before)).toHaveLength((FILES - 1) * ROWS_PER_FILE + 1);
+  expect(seen.gets).toBeLessThanOrEqual(FILES + 8);
   await expect(rowsOf(store.scan({ family: 'cold' }))).rejects.toMatchObject({ code: 'CLORTHO_CORRUPT' });
 });
 
