@@ -87,7 +87,9 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
 
   const residentBytes = (): number => small.bytes + main.bytes + pinned.bytes;
 
-  const isOnProbation = ({ queue, uses }: Entry<V>): boolean => queue === small && uses < USES_TO_PROMOTE;
+  const isOnProbation = (entry: Entry<V>): boolean =>
+    entry.uses < USES_TO_PROMOTE &&
+    (entry.queue === small || (entry.queue === pinned && pinnedNew.has(entry)));
 
   /** Beyond that, the next misses would evict from it, and not from the small one. */
   const isMainFull = (): boolean => main.bytes + pinned.bytes >= bytesMax * (1 - SMALL_SHARE);
@@ -221,7 +223,8 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
     },
     protect(key) {
       const entry = known.get(key);
-      if (entry !== undefined && isOnProbation(entry) && !isMainFull()) move(entry, main);
+      if (entry === undefined || !isOnProbation(entry) || isMainFull()) return;
+      if (!pinnedNew.delete(entry)) move(entry, main);
     },
     probationBytes() {
       let bytes = 0;

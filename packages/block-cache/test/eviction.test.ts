@@ -27,11 +27,16 @@ describe('eviction', () => {
     cache.set(-1, 0);
     cache.protect(-1);
     cache.pin(-1)?.();
+    cache.set(-2, 0);
+    const releaseLater = cache.pin(-2);
+    expect(cache.isProtected(-2)).toBe(false);
+    cache.protect(-2);
+    releaseLater?.();
     for (let key = 0; key < 1000; key += 1) {
       cache.set(key, key);
       for (const release of [cache.pin(key), cache.pin(key)]) release?.();
     }
-    expect([cache.isProtected(-1), cache.isProtected(999)]).toEqual([true, false]);
+    expect([-1, -2, 999].map((key) => cache.isProtected(key))).toEqual([true, true, false]);
   });
 
   it('lets a loop over many light blocks take the place of a few heavy ones that were used once upon a time', () => {

@@ -150,14 +150,14 @@ export function pageLoader(writer: PageWriter, pageBytes: number): PageLoader {
       throwIfAborted(signal);
       const range = `${offset} ${length} ${object.bytes} ${object.name}`;
       const known = passing.get(range);
-      if (known?.isAbandoned === false) return known.join(signal);
-      const flight: Flight<Uint8Array> = new Flight(signal !== undefined, (wanted) =>
-        fetchExactly(object, fetch, offset, length, wanted).finally(
-          () => passing.get(range) === flight && passing.delete(range),
-        ),
-      );
+      const flight =
+        known?.isAbandoned === false
+          ? known
+          : new Flight(signal !== undefined, (wanted) => fetchExactly(object, fetch, offset, length, wanted));
       passing.set(range, flight);
-      return flight.join(signal);
+      // Nobody joins one that somebody has given up: it may never be answered.
+      const land = (): void => void (passing.get(range) === flight && passing.delete(range));
+      return flight.join(signal).finally(land);
     },
     forget(keys) {
       passing.clear();

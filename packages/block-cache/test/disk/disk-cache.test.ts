@@ -470,7 +470,7 @@ describe('limits', () => {
     expect(cache.stats()).toMatchObject({ overflows: 4, queuedBytes: 0 });
   });
 
-  it('reads of one range share a fetch although nothing is kept, until the object is deleted', async () => {
+  it('reads of one range share a fetch although nothing is kept, until one gives up or the object is deleted', async () => {
     const { cache } = await opened(0, { bytesMax: 0 });
     const { fetch, asked } = fetchOf(object);
     let answer = (): void => undefined;
@@ -484,14 +484,15 @@ describe('limits', () => {
     await expect.poll(() => asked.length).toBe(2);
     stop.abort();
     await expect(leaving).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
-    await cache.delete(object);
     await cache.read(object, 5, 10, fetch);
+    await cache.delete(object);
+    await cache.read(object, 5, 11, fetch);
     answer();
     const [first, second] = await Promise.all(reads);
     first?.fill(0);
     expectBytes(second, bytesOf(object, 5, 10));
     await cache.read(object, 5, 10, fetch);
-    expect(asked).toHaveLength(4);
+    expect(asked).toHaveLength(5);
     await cache.close();
   });
 

@@ -26,6 +26,8 @@ import type { OpenedFromBytes, Tables } from './tables.ts';
 
 /** The most that one merge holds. */
 const HELD_BYTES_MAX = 64 * 1024 * 1024;
+/** Fewer blocks are not worth the request for a tail. */
+const REOPENED_BLOCKS_MIN = 4;
 /** How long blocks are looked at, or decoded, in one turn. */
 const SLICE_MS = 1;
 
@@ -66,6 +68,7 @@ export class Succession {
   #standing: CompactionFile[] = [];
   #heldBytes = 0;
   #isOver = false;
+  #reopening: AbortController | undefined;
 
   /** Begins the succession of the inputs of a merge. */
   constructor(tables: Tables, clock: Clock, inputs: readonly CompactionFile[]) {
@@ -75,12 +78,19 @@ export class Succession {
     this.#runs = runsOf(inputs);
   }
 
-  /** Begins to open those inputs among `files` whose blocks have outlasted their tails. */
+  /** Begins to open those inputs among `files` whose blocks have outlasted their tails, until the end. */
   reopenInputs(files: FamilyFiles): void {
-    const closed = this.#inputs.filter((input) => input.tier !== 'history' && !this.#tables.isRead(input));
+    const tables = this.#tables;
+    const closed = this.#inputs.filter((input) => input.tier !== 'history' && !tables.isRead(input));
     const ids = new Set(closed.map(({ id }) => id));
-    for (const tier of new Set(closed.map((input) => input.tier)))
-      for (const file of files[tier]) if (ids.has(file.id)) this.#tables.reopen(file);
+    const isWorthIt = (file: FileEntry): boolean =>
+      ids.has(file.id) && file.blocks - tables.missingBlocks(file, 0, file.blocks) >= REOPENED_BLOCKS_MIN;
+    const wanted = [...new Set(closed.map(({ tier }) => tier))].flatMap((tier) =>
+      files[tier].filter(isWorthIt),
+    );
+    if (wanted.length === 0) return;
+    this.#reopening = new AbortController();
+    tables.reopen(wanted, this.#reopening.signal).catch(() => undefined);
   }
 
   /**
@@ -144,6 +154,7 @@ export class Succession {
   /** Lets go of all bytes, of the inputs, and of the files that were not committed. */
   end(committed: readonly FileEntry[]): void {
     this.#isOver = true;
+    this.#reopening?.abort();
     this.#releaseBefore(undefined);
     for (const { file, release } of this.#heirs) {
       this.#tables.standIns.end(file.id);

@@ -13,6 +13,7 @@ import { bytesOf } from '@clortho/compaction';
 import { type FileEntry, objectKey } from '@clortho/manifest';
 import { type Block, type CollectorDefinition, Sst, type SstOpenOptions, type SstSource } from '@clortho/sst';
 import { closedError } from '../closed-error.ts';
+import { overlapping } from '../overlapping.ts';
 import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balance.ts';
 import { HashIndex } from './hash-index.ts';
 import { OpenFile, tailWeightOf } from './open-file.ts';
@@ -41,8 +42,8 @@ const AT_ONCE_RAW_BYTES_MAX = 512 * 1024;
 const PROBATION_FRACTION = 1 / 10;
 /** A scan opens no more files ahead. */
 const SCANNED_AHEAD_MAX = 16;
-/** Fewer blocks are not worth the request for a tail. */
-const REOPENED_BLOCKS_MIN = 4;
+/** Files are opened again for a merge so many at a time: they wait where readers do. */
+const REOPENINGS_MAX = 8;
 /** The part of the memory that readers may fill between two steps of a succession. */
 const TIGHT_FRACTION = 1 / 64;
 /** Fewer files are not searched for strays. */
@@ -353,23 +354,31 @@ export class Tables implements Shareholder {
     // To ask is no use of it: a scan asks with every load.
     if (this.#open.has(this.#numbers.get(file.id) ?? -1)) return;
     if (!this.hasRoomFor(file) && !this.#lastsOnProbation(file)) return;
-    const stop = new AbortController();
-    this.#ahead.set(file.id, stop);
-    // Whoever needs it asks again, and is told what is wrong with it.
-    const forget = (): void => void (this.#ahead.get(file.id) === stop && this.#ahead.delete(file.id));
-    const { closing } = this.#context.files;
-    withEither(stop.signal, signal, (either) => this.#load(file, either, closing, withBlocks)).then(
-      forget,
-      forget,
-    );
+    this.#loadAhead(file, signal, withBlocks).catch(() => undefined);
   }
 
-  /** Begins to open a file of whose blocks several are cached, if it pushes out none that is protected or being opened. */
-  reopen(file: FileEntry): void {
-    if (file.blocks - this.missingBlocks(file, 0, file.blocks) < REOPENED_BLOCKS_MIN) return;
-    const lasts = this.#openingBytes + tailWeightOf(file) <= PROBATION_FRACTION * this.#context.tableBytes;
-    // Whoever needs it asks again, and is told what is wrong with it.
-    if (lasts || this.shedFor(file)) this.open(file).catch(() => undefined);
+  /** Opens files, a few at a time, as far as they push out neither each other nor what is protected. Never rejects. */
+  async reopen(files: readonly FileEntry[], signal: AbortSignal): Promise<void> {
+    const { bytesMax, bytes } = this.#open.stats();
+    let room = Math.max(PROBATION_FRACTION * bytesMax, bytesMax - bytes + this.#open.probationBytes());
+    await overlapping(files.length, REOPENINGS_MAX, (at) => {
+      const file = files[at] as FileEntry;
+      if (signal.aborted || this.#opening.has(file.id) || tailWeightOf(file) > room) return undefined;
+      room -= tailWeightOf(file);
+      return this.#loadAhead(file, signal, false).catch(() => undefined);
+    });
+  }
+
+  /** Opens a file that nobody waits for yet. Whoever needs it asks again, and is told what is wrong with it. */
+  async #loadAhead(file: FileEntry, signal: AbortSignal | undefined, withBlocks: boolean): Promise<void> {
+    const stop = new AbortController();
+    this.#ahead.set(file.id, stop);
+    const { closing } = this.#context.files;
+    try {
+      await withEither(stop.signal, signal, (either) => this.#load(file, either, closing, withBlocks));
+    } finally {
+      if (this.#ahead.get(file.id) === stop) this.#ahead.delete(file.id);
+    }
   }
 
   /** Tells whether the others that are opened ahead with it would leave a file in a full cache. */

@@ -1,5 +1,5 @@
 /** What open files leave behind. */
-import { encodeUtf8, systemClock } from '@clortho/base';
+import { encodeUtf8 } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { encodeBatch, encodeSst, PUT, type Row } from '@clortho/sst';
 import { expect, it } from 'vitest';
@@ -48,15 +48,17 @@ it('to have a file opened ahead again and again does not make it outlast others'
   expect(tables.get(file)).toBeUndefined();
 });
 
-it('of files whose blocks have outlasted them, no more are opened again than stay open', async () => {
-  const tables = newTables(64 << 20, 100_000);
-  const files = Array.from({ length: 200 }, (_, id) => fileOf(`${id}`, id === 0 ? 3 : 4));
-  for (const file of files) await (await tables.open(file)).loadBlocks(0, file.blocks, () => true);
-  const closed = files.filter((file) => !tables.isRead(file));
+it('no more files are opened again than stay open, a few at a time, and none once that is called off', async () => {
+  const tables = newTables(64 << 20, 200_000);
+  const files = Array.from({ length: 200 }, (_, id) => fileOf(`${id}`, 4));
+  const stop = new AbortController();
+  const calledOff = tables.reopen(files, stop.signal);
+  stop.abort();
+  await calledOff;
   const { loads } = tables.openStats;
-  for (const file of closed) tables.reopen(file);
-  await systemClock.sleep(0);
-  const reopened = closed.filter((file) => tables.isRead(file));
-  expect(reopened[0]).toBe(files[1]);
-  expect(tables.openStats.loads - loads).toBe(reopened.length);
+  expect(loads).toBe(8);
+  tables.clear();
+  await tables.reopen(files, new AbortController().signal);
+  expect(tables.isRead(files[8] as FileEntry)).toBe(true);
+  expect(tables.openStats.loads - loads).toBe(files.filter((file) => tables.isRead(file)).length);
 });
