@@ -35,7 +35,7 @@ export {
   windowOf,
 } from './strategy/history-window.ts';
 export { spanOf } from './strategy/key-span.ts';
-export { deltaStrategy, kvStrategy, manualStrategy } from './strategy/kv-strategy.ts';
+export { contentStrategy, deltaStrategy, kvStrategy, manualStrategy } from './strategy/kv-strategy.ts';
 export { logStrategy } from './strategy/log-strategy.ts';
 export {
   CONTENT_RUNS_EXTRA,

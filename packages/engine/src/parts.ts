@@ -317,6 +317,7 @@ export class Parts {
       onRead,
       tableBytes: Math.floor(options.tableBytes ?? 64 * MIB),
       collectors: (family) => catalog.collectorsOf(family),
+      isLog: (family) => catalog.isLog(family),
     });
   }
 

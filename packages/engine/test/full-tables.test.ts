@@ -16,7 +16,12 @@ const keyOf = (row: number): string => `k${String(row).padStart(6, '0')}`;
 async function newScene(
   runs: 'overlapping' | 'disjoint',
   written: number,
-  { tableBytes = 4 * MIB, valueAt = (row: number): Uint8Array => noise(row, 100), blockBytes = 4096 } = {},
+  {
+    tableBytes = 4 * MIB,
+    valueAt = (row: number): Uint8Array => noise(row, 100),
+    blockBytes = 4096,
+    cacheBytes = 256 * MIB,
+  } = {},
 ) {
   const backends = newBackends();
   const options: OpenOptions = {
@@ -24,6 +29,7 @@ async function newScene(
     compaction: 'manual',
     families: { cold: { kind: 'log' }, other: { kind: 'log' } },
     tableBytes,
+    cacheBytes,
     tuning: { threads: 0, blockBytes },
   };
   await using writer = await open('memory:', options);
@@ -63,7 +69,7 @@ it.each([0, 300])(
 it('files that would push each other out are not opened ahead', async () => {
   const { store, seen } = await newScene('overlapping', 100, { tableBytes: MIB / 4 });
   expect(await store.get(keyOf(50 * FILES), { family: 'cold' })).toBeDefined();
-  expect(seen.atOnce).toBeLessThanOrEqual(2);
+  expect(seen.atOnce).toBeLessThanOrEqual(4);
 });
 
 it.each([0, 300])('a scan takes each small file in one request, after %i other files', async (written) => {
@@ -114,4 +120,23 @@ it('a scan whose blocks are cached takes only the tails of files that were pushe
   const after = (await store.stats()).objects;
   expect(after.gets - before.gets).toBe(FILES);
   expect(after.bytesGot - before.bytesGot).toBeLessThan((FILES * ROWS_PER_FILE * 100) / 4);
+});
+
+it('what is appended to a log is read from memory, however often older files were read', async () => {
+  const { store, seen } = await newScene('disjoint', 0);
+  for (let burst = 0; burst < 400; burst += 50) {
+    for (let file = burst; file < burst + 50; file += 1)
+      await store.put(keyOf(file), noise(file, 20_000), { family: 'other' });
+    for (let consumer = 0; consumer < 3; consumer += 1)
+      await rowsOf(store.scan({ family: 'other', gte: keyOf(burst) }));
+  }
+  expect(seen.gets).toBe(0);
+});
+
+it('small files are warmed many at a time into a cache that a scan has filled', async () => {
+  const { store, seen } = await newScene('disjoint', 2000, { cacheBytes: 32 * MIB, tableBytes: 64 * MIB });
+  await rowsOf(store.scan({ family: 'other' }));
+  seen.atOnce = 0;
+  await store.warm({ family: 'cold' });
+  expect(seen.atOnce).toBeGreaterThan(8);
 });

@@ -1,8 +1,16 @@
 /** Small files that travel in heads: how many there may be, and that everything finds them there. */
 import { randomBytes } from 'node:crypto';
 import { systemClock } from '@clortho/base';
-import { headKey } from '@clortho/manifest';
+import {
+  type FileEntry,
+  headKey,
+  initialHead,
+  NO_FILES,
+  newShardMap,
+  stateOfNewShard,
+} from '@clortho/manifest';
 import { describe, expect, it } from 'vitest';
+import { HeadRoom } from '../src/commit/head-room.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { type Backends, hookedRegisters, newBackends, newGate, objectKeys } from './support/backends.ts';
@@ -152,4 +160,45 @@ it('rows in a head are not written out with the statistics', async () => {
   const stats = await store.stats();
   expect(stats.shards[0]?.families[0]?.entries[0]?.content).toBeDefined();
   expect(JSON.stringify(stats)).not.toContain('"content"');
+});
+
+it.each([
+  ['several files', ['a', 'a', 'a', 'b', 'b', 'b', 'b', 'b']],
+  ['one file each', ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']],
+])('of families that rest, %s, make room for those that are written', async (_, resting) => {
+  const families = Object.fromEntries(resting.map((name) => [name, {}]));
+  await using store = await open('memory:', { ...quiet, compaction: 'auto', families });
+  await store.put('first', 'has an object');
+  const values = resting.map(() => randomBytes(220));
+  for (const [at, family] of resting.entries()) await store.put(`${at}`, values[at] as Buffer, { family });
+  const putsOf = async (commits: number): Promise<number> => {
+    const { puts } = (await store.stats()).objects;
+    for (let commit = 0; commit < commits; commit += 1) {
+      await store.put('key', `${commit}`);
+      await systemClock.sleep(5);
+    }
+    return (await store.stats()).objects.puts - puts;
+  };
+  let puts = await putsOf(40);
+  expect(puts).toBeGreaterThan(20);
+  for (let round = 0; round < 20 && puts >= 10; round += 1) puts = await putsOf(40);
+  expect(puts).toBeLessThan(10);
+  for (const [at, family] of resting.entries())
+    expect(await store.get(`${at}`, { family })).toEqual(new Uint8Array(values[at] as Buffer));
+  expect((await store.verify()).findings).toEqual([]);
+});
+
+it('of families that are turned away themselves stay', () => {
+  const room = new HeadRoom(newBackends().registers, 4000);
+  const newDelta = () => [{ content: new Uint8Array(600), bytes: 600, run: 1, level: 1 } as FileEntry];
+  const files = new Map([0, 1, 2].map((family) => [family, { ...NO_FILES, delta: newDelta() }]));
+  const state = { ...stateOfNewShard(initialHead('store', 0, 'token')), files };
+  const view = { map: newShardMap([]), shards: [state] };
+  for (let merge = 0; merge < 32; merge += 1) {
+    expect(room.bystandersIn(state)).toEqual([]);
+    room.forMerge(merge % 2, newDelta(), state, view);
+  }
+  expect([room.bystandersIn(state), room.bystandersIn(state)]).toEqual([[2], [2]]);
+  files.set(2, { ...NO_FILES, delta: newDelta() });
+  expect(room.bystandersIn(state)).toEqual([]);
 });

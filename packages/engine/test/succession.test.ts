@@ -3,8 +3,7 @@ import { abortable, type Clock, systemClock } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
 import { NOT_RESIDENT, type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
-import { hookedObjects, newBackends, newGate } from './support/backends.ts';
-import { noise } from './support/noise.ts';
+import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
 
 const ROWS = 4000;
 /** Outputs are too large to be kept whole. */
@@ -32,6 +31,24 @@ function resident(store: Store, from: number, to: number): number {
   return count;
 }
 
+/** Returns a store that has all blocks of its base and none of their tails, and something to merge into it. */
+async function withoutTails(backends: Backends): Promise<Store> {
+  await using writer = await open('memory:', { ...quiet, ...backends, families: { other: { kind: 'log' } } });
+  await writer.write(rows(1, 'a'));
+  await writer.compact();
+  const store = await open('memory:', { ...quiet, ...backends });
+  await store.warm();
+  const latest = { family: 'other', atLeast: 'latest' } as const;
+  for (let file = 0; file < 200; file += 1) {
+    await writer.put(keyOf(file), 'fills the budget', { family: 'other' });
+    for (let read = 0; read < 3; read += 1) await store.get(keyOf(file), latest);
+  }
+  await store.compact();
+  expect(resident(store, 0, ROWS)).toBe(0);
+  await store.write(rows(10, 'b'));
+  return store;
+}
+
 describe('a merge into base', () => {
   it('leaves in memory what was there, and nothing else', async () => {
     const backends = newBackends();
@@ -53,22 +70,29 @@ describe('a merge into base', () => {
   });
 
   it('leaves in memory the blocks of files whose tails had gone', async () => {
-    const backends = newBackends();
-    const families = { other: { kind: 'log' } } as const;
-    await using writer = await open('memory:', { ...quiet, ...backends, families });
-    await writer.write(rows(1, 'a'));
-    await writer.compact();
-    await using store = await open('memory:', { ...quiet, ...backends });
-    await store.warm();
-    for (let file = 0; file < 200; file += 1) {
-      await store.put(keyOf(file), noise(file, 6000), { family: 'other' });
-      for (let read = 0; read < 3; read += 1) await store.get(keyOf(file), { family: 'other' });
-    }
-    await store.compact();
-    expect(resident(store, 0, ROWS)).toBe(0);
-    await store.write(rows(10, 'b'));
+    await using store = await withoutTails(newBackends());
     await store.compact();
     expect(resident(store, 0, ROWS)).toBe(ROWS);
+  });
+
+  it('that is given up leaves no request for those tails behind', async () => {
+    const backends = newBackends();
+    const stop = new AbortController();
+    const asked: (AbortSignal | undefined)[] = [];
+    let isHanging = false;
+    const get: typeof backends.objects.get = (key, options) => {
+      if (!isHanging || !key.startsWith('sst/')) return backends.objects.get(key, options);
+      if (options?.lane === undefined) asked.push(options?.signal);
+      return abortable(new Promise(() => undefined), options?.signal);
+    };
+    const objects = { ...hookedObjects(backends.objects, () => undefined), get };
+    await using store = await withoutTails({ ...backends, objects });
+    isHanging = true;
+    const merging = store.compact({ signal: stop.signal });
+    await expect.poll(() => asked.length).toBeGreaterThan(0);
+    stop.abort();
+    await expect(merging).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
+    await expect.poll(() => asked.every((signal) => signal?.aborted)).toBe(true);
   });
 
   it('leaves in memory what was warmed while it ran', async () => {

@@ -11,7 +11,7 @@
 import { KV_DEFAULTS, type KvOptions } from './options.ts';
 import { pickAtRest } from './pick-at-rest.ts';
 import { pickBase, planWholeBase } from './pick-base.ts';
-import { backlogOf, pickDelta, pickPass } from './pick-delta.ts';
+import { backlogOf, pickContent, pickDelta, pickPass } from './pick-delta.ts';
 import { pickDrops } from './pick-drops.ts';
 import { pickFiltered } from './pick-filtered.ts';
 import { pickHistory } from './pick-history.ts';
@@ -39,6 +39,12 @@ export function kvStrategy(options: Partial<KvOptions> = {}): Strategy {
 export function deltaStrategy(options: Partial<KvOptions> = {}): Strategy {
   const settings = { ...KV_DEFAULTS, ...options };
   return (state) => (backlogOf(state, settings) ? undefined : pickDelta(state, settings)) ?? NOTHING;
+}
+
+/** Returns what merges the runs of delta that have no objects, however few. It never comes to rest while outputs have none either. */
+export function contentStrategy(options: Partial<KvOptions> = {}): Strategy {
+  const settings = { ...KV_DEFAULTS, ...options };
+  return (state) => pickContent(state, settings) ?? NOTHING;
 }
 
 /**

@@ -43,6 +43,13 @@ export function pickDelta(state: CompactionState, options: KvOptions): MergePlan
   return best && planDelta(state, options, best.runs, `${best.runs.length} of too many delta runs`);
 }
 
+/** Returns the merge of the most neighbours without objects, also of one: for whoever needs their room in the manifest. */
+export function pickContent(state: CompactionState, options: KvOptions): MergePlan | undefined {
+  const runs = longestWithoutObjects(deltaRuns(state));
+  if (runs.length === 0) return undefined;
+  return planDelta(state, options, runs, `${runs.length} delta runs without objects are in the way`);
+}
+
 /** Returns the runs of delta if they are a backlog. The newest do not count while they are busy: older ones can go into base without them. */
 export function backlogOf(state: CompactionState, options: KvOptions): readonly Run[] | undefined {
   const all = deltaRuns(state);

@@ -94,6 +94,11 @@ export class Catalog {
     return this.#byNumber.get(number)?.collectors ?? [];
   }
 
+  /** Tells whether the family of this number is known, and a log. */
+  isLog(number: number): boolean {
+    return this.#byNumber.get(number)?.record.kind === 'log';
+  }
+
   /**
    * Returns the family, created if it is missing.
    *

@@ -4,7 +4,8 @@
  *     a small commit, a merge of a few     file ──────────────► head          one request
  *     any other                            file ──► object ───► head          two, one after the other
  *
- * The merge that makes a larger file of them writes an object, and there is room again.
+ * The merge that makes a larger file of them writes an object, and there is room again. In a family that nobody writes to, no such merge is ever due:
+ * it is asked for once others have been turned away again and again.
  *
  * Invariants:
  * - What heads hold stays within the limits of a register, and of the call that reads all of them: a merge takes no more than it frees.
@@ -25,10 +26,24 @@ const SHARED_BYTES = CALL_BYTES_MAX / 6;
 /** Up to which a merge fills a head: the commits until the next one need the rest. */
 const MERGED_FRACTION = 1 / 4;
 
+/** A family that is in none of so many is taken to rest. With fewer, those that are written now and then get an object for every commit. */
+const REFUSALS_MAX = 32;
+
+/** Commits and merges of a shard for which there was no room: how many, and of which families. */
+interface Refusals {
+  count: number;
+  readonly families: Set<number>;
+}
+
 /** See the module. */
 export class HeadRoom {
   readonly #bytesMax: number;
   #carriedBytes = 0;
+  /** By shard. */
+  readonly #refusals = new Map<number, Refusals>();
+  /** The contents of bystanders, and the shards that may still have some. */
+  readonly #unwanted = new WeakSet<Uint8Array>();
+  readonly #crowded = new Set<number>();
 
   /** A head may hold as many bytes of files as were asked for, or as its register takes at no price. */
   constructor({ supports }: RegisterStore, asked: number | undefined) {
@@ -55,17 +70,55 @@ export class HeadRoom {
       const state = stateOfShard(view, shard);
       const bytes = own.reduce((sum, file) => sum + file.bytes.length, 0);
       // Several commits have room: one that takes all of it would send the next ones away.
-      if (state === undefined || bytes > most / 2 || bytes + contentBytesIn(state) > most) continue;
-      for (const file of own) chosen.add(file);
+      if (state === undefined || bytes > most / 2) continue;
+      if (bytes + contentBytesIn(state) > most)
+        this.#noteRefusal(
+          shard,
+          own.map(({ place }) => place.family.record.number),
+        );
+      else for (const file of own) chosen.add(file);
     }
     return chosen;
   }
 
-  /** Returns how many bytes a merge within delta may leave in the head: none if an input has an object. */
-  forMerge(inputs: readonly Pick<FileEntry, 'content'>[], state: ShardState, view: StoreView): number {
-    if (inputs.some(({ content }) => content === undefined)) return 0;
+  /** Returns the numbers of the families whose files in a head have kept those of others out, again and again, until those files are gone. */
+  bystandersIn({ head: { shard }, files }: ShardState): readonly number[] {
+    const refusals = this.#refusals.get(shard);
+    if (refusals !== undefined && refusals.count >= REFUSALS_MAX) {
+      this.#refusals.delete(shard);
+      this.#crowded.add(shard);
+      for (const [family, { delta }] of files)
+        for (const { content } of refusals.families.has(family) ? [] : delta)
+          if (content !== undefined) this.#unwanted.add(content);
+    }
+    if (!this.#crowded.has(shard)) return [];
+    const isUnwanted = ({ content }: FileEntry): boolean =>
+      content !== undefined && this.#unwanted.has(content);
+    const bystanders = [...files].flatMap(([family, { delta }]) => (delta.some(isUnwanted) ? [family] : []));
+    if (bystanders.length === 0) this.#crowded.delete(shard);
+    return bystanders;
+  }
+
+  /** Returns how many bytes a merge within the delta of a family may leave in the head: none if an input has an object, or is a bystander's. */
+  forMerge(
+    family: number,
+    inputs: readonly Pick<FileEntry, 'content'>[],
+    state: ShardState,
+    view: StoreView,
+  ): number {
+    if (inputs.some(({ content }) => content === undefined || this.#unwanted.has(content))) return 0;
     const freed = contentBytesOf(inputs);
-    return Math.min(freed, MERGED_FRACTION * this.#mostIn(view) - (contentBytesIn(state) - freed));
+    const most = MERGED_FRACTION * this.#mostIn(view);
+    const taken = contentBytesIn(state) - freed;
+    if (taken > most / 2) this.#noteRefusal(state.head.shard, [family]);
+    return Math.min(freed, most - taken);
+  }
+
+  #noteRefusal(shard: number, families: readonly number[]): void {
+    const refusals = this.#refusals.get(shard) ?? { count: 0, families: new Set() };
+    this.#refusals.set(shard, refusals);
+    refusals.count += 1;
+    for (const family of families) refusals.families.add(family);
   }
 
   #mostIn({ shards }: StoreView): number {

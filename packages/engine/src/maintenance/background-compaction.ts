@@ -25,11 +25,12 @@ import { allOf, judged } from './look.ts';
 import type { Place } from './place.ts';
 import { RestingShards } from './resting-shards.ts';
 import { dueHorizon } from './retain.ts';
-import { smallStrategyOf, strategyOf } from './strategies.ts';
+import { contentStrategyOf, smallStrategyOf, strategyOf } from './strategies.ts';
 import { YieldedPlaces } from './yielded-places.ts';
 
 /** What the background needs. */
-export interface BackgroundContext extends Pick<JobsContext, 'manifest' | 'keeper' | 'catalog' | 'tuning'> {
+export interface BackgroundContext
+  extends Pick<JobsContext, 'manifest' | 'keeper' | 'catalog' | 'heads' | 'tuning'> {
   readonly onEvent?: ((event: StoreEvent) => void) | undefined;
 }
 
@@ -163,6 +164,27 @@ export class BackgroundCompaction {
       if (isCalm) this.#calmShards.note(state, families.length, awaited);
     }
     this.#alarm.set((awaited - restMicros) / 1000);
+    for (const number of this.#context.heads.bystandersIn(state)) {
+      const family = families.find(({ record }) => record.number === number);
+      if (family !== undefined) await this.#clearHead({ shard, family });
+    }
+  }
+
+  /** Begins a merge of what a place has in the head of its shard. If there is no room for one now, the next look tries again. */
+  async #clearHead(place: Place): Promise<void> {
+    const signal = this.#stop;
+    if (signal.aborted || !this.#failing.isDue(place)) return;
+    const begun = this.#jobs.next({
+      place,
+      isBackground: true,
+      strategy: contentStrategyOf(place.family, this.#context.tuning),
+      subjectOf: (state) => ({ files: allOf(state, place.family) }),
+      now: () => this.#jobs.time.trusted,
+      leftAlone: () => this.#failing.leftAlone(place),
+      onFailure: (work, error) => this.#noteFailure(place, work, error),
+      signal,
+    });
+    await begun.catch((error: unknown) => this.#noteFailure(place, undefined, error));
   }
 
   /** Returns for how long nobody must have written before a place has to be attended to as it is; 0 if it has to be now. */
@@ -179,9 +201,6 @@ export class BackgroundCompaction {
     const strategy = strategyOf(family, this.#context.tuning);
     const isKv = family.record.kind === 'kv';
     const leftAlone = this.#failing.leftAlone(place);
-    const onFailure = (work: Work | undefined, error: unknown): void => {
-      if (!signal.aborted) this.#noteFailure(place, work, error);
-    };
     try {
       await this.#jobs.retain(place, false);
       if (this.#isYielded(place)) return;
@@ -199,7 +218,7 @@ export class BackgroundCompaction {
         },
         now: () => this.#jobs.time.trusted,
         leftAlone: () => leftAlone,
-        onFailure,
+        onFailure: (work, error) => this.#noteFailure(place, work, error),
         onCalm: (state, restMicros) => {
           this.#tellRecovery(this.#failing.noteCalm(place));
           const awaited = isKv
@@ -214,7 +233,7 @@ export class BackgroundCompaction {
       // There may be more to do beside a job that was begun.
       if (typeof outcome === 'object') this.#isDirty = true;
     } catch (error) {
-      onFailure(undefined, error);
+      this.#noteFailure(place, undefined, error);
     }
   }
 
@@ -255,6 +274,7 @@ export class BackgroundCompaction {
   }
 
   #noteFailure(place: Place, work: Work | undefined, error: unknown): void {
+    if (this.#stop.aborted) return;
     const { failing, delaysMs } = this.#failing.note(place, work, error);
     this.#failures += 1;
     this.#lastError = failing.error;

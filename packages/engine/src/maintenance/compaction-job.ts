@@ -100,7 +100,8 @@ export async function runMerge(
   const outputs = new JobOutputs(manifest, () => gcFloorOf(context, shard));
   let bytesRead = 0;
   let bytesNear = 0;
-  let headBytes = plan.output === 'delta' ? heads.forMerge(plan.inputs, planned, keeper.view) : 0;
+  let headBytes =
+    plan.output === 'delta' ? heads.forMerge(family.record.number, plan.inputs, planned, keeper.view) : 0;
   const kept: FileEntry[] = [];
   let committed: readonly FileEntry[] = [];
   const succession = new Succession(context.tables, manifest.clock, inputsOf(plan));

@@ -1,6 +1,7 @@
 /** The strategies of a family: what is remembered of it and how the store is tuned decide. */
 import {
   type CompactionState,
+  contentStrategy,
   deltaStrategy,
   inputsOf,
   KV_DEFAULTS,
@@ -22,6 +23,11 @@ export function strategyOf(family: Family, tuning: Tuning): Strategy {
 /** Returns the strategy for a compaction on demand: everything goes to its final place. */
 export function manualStrategyOf(family: Family, tuning: Tuning): Strategy {
   return family.record.kind === 'log' ? logStrategyOf(family) : manualStrategy(kvOptions(family, tuning));
+}
+
+/** Returns the strategy for a `kv` family whose files take room in the head that others want. */
+export function contentStrategyOf(family: Family, tuning: Tuning): Strategy {
+  return contentStrategy(kvOptions(family, tuning));
 }
 
 /**

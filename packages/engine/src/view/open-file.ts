@@ -24,6 +24,8 @@ export function tailWeightOf({ tailBytes, blocks }: TailSize): number {
 /** See the module. */
 export class OpenFile {
   readonly weight: number;
+  /** Uses earn it no place: whole files of a log that were read when they were new would keep out all that are newer. */
+  isPassing = false;
   readonly #open: () => Sst;
   readonly #whole: Uint8Array | undefined;
   #sst: Sst | undefined;

@@ -40,8 +40,6 @@ const AT_ONCE_FRACTION = 1 / 2;
 const AT_ONCE_RAW_BYTES_MAX = 512 * 1024;
 /** The part of a full cache that is on probation: what is new there lasts until as much more has come. */
 const PROBATION_FRACTION = 1 / 10;
-/** A scan opens no more files ahead. */
-const SCANNED_AHEAD_MAX = 16;
 /** Files are opened again for a merge so many at a time: they wait where readers do. */
 const REOPENINGS_MAX = 8;
 /** The part of the memory that readers may fill between two steps of a succession. */
@@ -60,6 +58,8 @@ export interface TablesContext {
   readonly tableBytes: number;
   /** Returns the collectors of a family, for decoding statistics. */
   collectors(family: number): readonly CollectorDefinition[];
+  /** Tells whether a family is a log. */
+  isLog(family: number): boolean;
   /** Is called when bytes of a file are asked for, other than by a merge. */
   readonly onRead?: (() => void) | undefined;
 }
@@ -150,7 +150,12 @@ export class Tables implements Shareholder {
     return bytesMax - bytes;
   }
 
-  /** Whether that is less than a share. */
+  /** How many do at the cost of those on probation, all of which it looks at. */
+  roomByShedding(): number {
+    return this.blockRoom + this.#blocks.probationBytes();
+  }
+
+  /** Whether less than a share fits. */
   get isFull(): boolean {
     return this.blockRoom < shareOf(this.#context.cacheBytes);
   }
@@ -264,7 +269,7 @@ export class Tables implements Shareholder {
   ): Promise<Sst> {
     const number = this.#numberOf(file);
     // One that is there is read at once: it could be forgotten while anything is waited for.
-    const known = this.#open.get(number);
+    const known = this.#use(number, false);
     if (known !== undefined) return known.sst();
     const read = async (until: AbortSignal | undefined): Promise<OpenFile> =>
       withBlocks && this.#isReadAtOnce(file, closing !== undefined)
@@ -383,9 +388,8 @@ export class Tables implements Shareholder {
 
   /** Tells whether the others that are opened ahead with it would leave a file in a full cache. */
   #lastsOnProbation(file: FileEntry): boolean {
-    const weight = tailWeightOf(file);
-    const together = Math.max(SCANNED_AHEAD_MAX * weight, 2 * (this.#openingBytes + weight));
-    return together <= PROBATION_FRACTION * this.#context.tableBytes;
+    // As many may have come and not have been asked for yet.
+    return 2 * (this.#openingBytes + tailWeightOf(file)) <= PROBATION_FRACTION * this.#context.tableBytes;
   }
 
   /**
@@ -512,10 +516,9 @@ export class Tables implements Shareholder {
     const number = this.#numberOf(file);
     const options = this.#options(file, number);
     const isOwn = !isOnDisk && file.content === undefined && this.#context.files.releasesBytes;
-    this.#open.set(
-      number,
-      OpenFile.ofWhole(bytes, file, isOwn, () => Sst.openBytes(bytes, options)),
-    );
+    const whole = OpenFile.ofWhole(bytes, file, isOwn, () => Sst.openBytes(bytes, options));
+    whole.isPassing = this.#context.isLog(file.family);
+    this.#open.set(number, whole);
     return true;
   }
 
@@ -550,7 +553,13 @@ export class Tables implements Shareholder {
 
   #find({ id }: Pick<FileEntry, 'id'>): OpenFile | undefined {
     const number = this.#numbers.get(id);
-    return number === undefined ? undefined : this.#open.get(number, true);
+    return number === undefined ? undefined : this.#use(number, true);
+  }
+
+  #use(number: number, willAskAgain: boolean): OpenFile | undefined {
+    const file = this.#open.get(number, willAskAgain);
+    if (file?.isPassing === true) this.#open.discount(number);
+    return file;
   }
 
   /** What is not there does not count as a miss. */

@@ -140,7 +140,7 @@ function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined)
   };
   const isAtHand = (file: FileEntry): boolean => file.content !== undefined || tables.isWhole(file);
   return {
-    room: () => tables.blockRoom,
+    room: () => tables.roomByShedding(),
     protect,
     async bring(part) {
       const { file, keys } = part;

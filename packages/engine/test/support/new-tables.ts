@@ -12,5 +12,12 @@ export function newTables(cacheBytes: number, tableBytes: number): Tables {
     clock: systemClock,
     store: 'store',
   });
-  return new Tables({ files, clock: systemClock, cacheBytes, tableBytes, collectors: () => [] });
+  return new Tables({
+    files,
+    clock: systemClock,
+    cacheBytes,
+    tableBytes,
+    collectors: () => [],
+    isLog: () => false,
+  });
 }
