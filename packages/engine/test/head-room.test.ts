@@ -188,17 +188,33 @@ it.each([
   expect((await store.verify()).findings).toEqual([]);
 });
 
-it('of families that are turned away themselves stay', () => {
-  const room = new HeadRoom(newBackends().registers, 4000);
-  const newDelta = () => [{ content: new Uint8Array(600), bytes: 600, run: 1, level: 1 } as FileEntry];
-  const files = new Map([0, 1, 2].map((family) => [family, { ...NO_FILES, delta: newDelta() }]));
-  const state = { ...stateOfNewShard(initialHead('store', 0, 'token')), files };
-  const view = { map: newShardMap([]), shards: [state] };
-  for (let merge = 0; merge < 32; merge += 1) {
-    expect(room.bystandersIn(state)).toEqual([]);
-    room.forMerge(merge % 2, newDelta(), state, view);
+describe('of four families, two of which are turned away', () => {
+  const newFile = (run: number) => ({ content: new Uint8Array(300), bytes: 300, run, level: 1 }) as FileEntry;
+
+  function crowded() {
+    const room = new HeadRoom(newBackends().registers, 8000);
+    const files = new Map([0, 1, 2].map((family) => [family, { ...NO_FILES, delta: [newFile(1)] }]));
+    files.set(3, { ...NO_FILES, delta: [newFile(1), newFile(1), { ...newFile(1), content: undefined }] });
+    const state = { ...stateOfNewShard(initialHead('store', 0, 'token')), files };
+    const view = { map: newShardMap([]), shards: [state] };
+    const roomOf = (family: number): number => room.forMerge(family, [newFile(2)], state, view);
+    for (let merge = 0; merge < 32; merge += 1) {
+      expect(room.bystandersIn(state)).toEqual([]);
+      roomOf(merge % 2);
+    }
+    return { files, roomOf, bystanders: () => room.bystandersIn(state) };
   }
-  expect([room.bystandersIn(state), room.bystandersIn(state)]).toEqual([[2], [2]]);
-  files.set(2, { ...NO_FILES, delta: newDelta() });
-  expect(room.bystandersIn(state)).toEqual([]);
+
+  it('are in the way until they are gone, but for theirs and parts of runs with objects', () => {
+    const { files, bystanders } = crowded();
+    expect([bystanders(), bystanders()]).toEqual([[2], [2]]);
+    files.set(2, { ...NO_FILES, delta: [newFile(2)] });
+    expect(bystanders()).toEqual([]);
+  });
+
+  it('a bystander leaves none in the head, whichever it merges: that would go on without end', () => {
+    const { roomOf, bystanders } = crowded();
+    bystanders();
+    expect([roomOf(0), roomOf(2)]).toEqual([300, 0]);
+  });
 });

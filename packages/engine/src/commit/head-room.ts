@@ -9,6 +9,7 @@
  *
  * Invariants:
  * - What heads hold stays within the limits of a register, and of the call that reads all of them: a merge takes no more than it frees.
+ * - Every merge of a bystander writes an object, whichever of its runs it takes: so those come to an end.
  * - A store has an object with its first rows: a place without any is taken for a new one.
  */
 import type { FileEntry, ShardState } from '@clortho/manifest';
@@ -87,31 +88,41 @@ export class HeadRoom {
     if (refusals !== undefined && refusals.count >= REFUSALS_MAX) {
       this.#refusals.delete(shard);
       this.#crowded.add(shard);
-      for (const [family, { delta }] of files)
-        for (const { content } of refusals.families.has(family) ? [] : delta)
-          if (content !== undefined) this.#unwanted.add(content);
+      for (const [family, { delta }] of files) if (!refusals.families.has(family)) this.#markUnwanted(delta);
     }
     if (!this.#crowded.has(shard)) return [];
-    const isUnwanted = ({ content }: FileEntry): boolean =>
-      content !== undefined && this.#unwanted.has(content);
-    const bystanders = [...files].flatMap(([family, { delta }]) => (delta.some(isUnwanted) ? [family] : []));
+    const bystanders = [...files].flatMap(([family, { delta }]) =>
+      this.#hasUnwanted(delta) ? [family] : [],
+    );
     if (bystanders.length === 0) this.#crowded.delete(shard);
     return bystanders;
   }
 
-  /** Returns how many bytes a merge within the delta of a family may leave in the head: none if an input has an object, or is a bystander's. */
+  /** Returns how many bytes a merge within the delta of a family may leave in the head: none if an input has an object, or the family is a bystander. */
   forMerge(
     family: number,
     inputs: readonly Pick<FileEntry, 'content'>[],
     state: ShardState,
     view: StoreView,
   ): number {
-    if (inputs.some(({ content }) => content === undefined || this.#unwanted.has(content))) return 0;
+    if (inputs.some(({ content }) => content === undefined)) return 0;
+    if (this.#hasUnwanted(state.files.get(family)?.delta ?? [])) return 0;
     const freed = contentBytesOf(inputs);
     const most = MERGED_FRACTION * this.#mostIn(view);
     const taken = contentBytesIn(state) - freed;
     if (taken > most / 2) this.#noteRefusal(state.head.shard, [family]);
     return Math.min(freed, most - taken);
+  }
+
+  /** A run of which a part has an object is not among those that are merged for this. */
+  #markUnwanted(delta: readonly FileEntry[]): void {
+    const stored = new Set(delta.filter(({ content }) => content === undefined).map(({ run }) => run));
+    for (const { content, run } of delta)
+      if (content !== undefined && !stored.has(run)) this.#unwanted.add(content);
+  }
+
+  #hasUnwanted(delta: readonly FileEntry[]): boolean {
+    return delta.some(({ content }) => content !== undefined && this.#unwanted.has(content));
   }
 
   #noteRefusal(shard: number, families: readonly number[]): void {
