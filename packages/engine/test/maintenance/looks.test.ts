@@ -1,9 +1,11 @@
 /** What compaction looks at: after a change only where something changed, later where time has brought something due. */
 import { systemClock } from '@clortho/base';
 import type { FamilyFiles, FileEntry, ShardState } from '@clortho/manifest';
+import { memoryRegisterStore } from '@clortho/registers';
 import { type VirtualClock, virtualClock } from '@clortho/testkit';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Family } from '../../src/catalog/family.ts';
+import { HeadRoom } from '../../src/commit/head-room.ts';
 import { Compactor, type CompactorContext } from '../../src/maintenance/compactor.ts';
 import type { StoreView } from '../../src/view/store-view.ts';
 
@@ -95,7 +97,8 @@ beforeEach(async () => {
       return Promise.resolve({ everything: true, pins: [] });
     },
   };
-  const context = { manifest: { clock }, keeper, catalog, held, tuning: { threads: 0 } };
+  const heads = new HeadRoom(memoryRegisterStore(), 0);
+  const context = { manifest: { clock }, keeper, catalog, held, heads, tuning: { threads: 0 } };
   compactor = new Compactor(context as unknown as CompactorContext);
   compactor.start();
   expect(await lookedAt(() => wake())).toHaveLength(2 * SHARDS);
