@@ -21,6 +21,9 @@ import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
 import { abortableUntilSent } from './abortable-until-sent.ts';
 import { BACKGROUND } from './async-context.ts';
+import { CacheBalance, shareOf } from './cache/cache-balance.ts';
+import { StoredFiles } from './cache/stored-files.ts';
+import { Tables } from './cache/tables.ts';
 import type { Catalog } from './catalog/catalog.ts';
 import type { StoreRecord } from './catalog/record.ts';
 import { closedError } from './closed-error.ts';
@@ -44,13 +47,10 @@ import { Turns } from './read/turns.ts';
 import { HeldReader } from './snapshot/held.ts';
 import { Snapshots } from './snapshot/snapshots.ts';
 import { type StatsOptions, type StoreStats, treeStats } from './stats.ts';
-import { CacheBalance, shareOf } from './view/cache-balance.ts';
 import { forgetDropped } from './view/forget-dropped.ts';
 import { Refresher } from './view/refresher.ts';
 import { ScannedViews } from './view/scanned-views.ts';
 import { type StoreView } from './view/store-view.ts';
-import { StoredFiles } from './view/stored-files.ts';
-import { Tables } from './view/tables.ts';
 import type { ViewKeeper } from './view/view-keeper.ts';
 
 /** What {@link open} hands to a store. */
@@ -120,7 +120,7 @@ export class Parts {
     const cacheBytes = options.cacheBytes ?? CACHE_BYTES;
     const blockBytes = options.tuning?.blockBytes ?? 32 * 1024;
     this.#known = new KnownRows(this.tables, shareOf(cacheBytes));
-    const balance = new CacheBalance(this.#known, this.tables);
+    const balance = new CacheBalance(this.#known, this.tables.blocks);
     this.#pressure = new BackPressure({
       clock: this.#clock,
       tuning: options.tuning ?? {},
@@ -172,7 +172,7 @@ export class Parts {
         replace: async (lost) => {
           const view = await keeper.refresh();
           if (!isLive(view, lost.file)) return view;
-          this.tables.tellLost(lost);
+          this.tables.files.tellLost(lost);
           throw lost;
         },
       },
@@ -222,10 +222,10 @@ export class Parts {
     const viewAgeMs = this.#clock.monotonic() - keeper.readAtMs;
     // Of the same moment as the view, which may take turns of the event loop to add up.
     const counted = {
-      blockCache: this.tables.blockStats,
+      blockCache: this.tables.blocks.stats,
       rowCache: this.#known.stats,
-      hashIndex: this.tables.index.stats,
-      openFiles: this.tables.openStats,
+      hashIndex: this.tables.blocks.index.stats,
+      openFiles: this.tables.openFiles.stats,
       diskCache: this.files.diskStats,
       objects: countedSince(manifest.objects.counters, before.objects),
       registers: countedSince(manifest.registers.counters, before.registers),

@@ -1,6 +1,6 @@
 /** What a store tells about itself: its tree, its caches, its requests. */
 import { copyBytes, EMPTY_BYTES, eachInSteps, type Steps } from '@clortho/base';
-import type { DiskCacheStats, RowCacheStats } from '@clortho/block-cache';
+import type { BlockCacheStats, DiskCacheStats, RowCacheStats } from '@clortho/block-cache';
 import {
   type FamilyFiles,
   type FileEntry,
@@ -13,6 +13,7 @@ import {
 } from '@clortho/manifest';
 import type { ObjectCounters } from '@clortho/object-store';
 import type { RegisterCounters } from '@clortho/registers';
+import type { HashIndexStats } from './cache/hash-index.ts';
 import type { Family } from './catalog/family.ts';
 import type { FamilyRecord } from './catalog/record.ts';
 import type { BackPressureStats } from './commit/back-pressure.ts';
@@ -23,7 +24,6 @@ import type { TimeMode } from './options.ts';
 import { type Amplification, type SpaceStats, spaceStats } from './space-stats.ts';
 import type { RaceStats } from './view/races.ts';
 import type { StoreView } from './view/store-view.ts';
-import type { Tables } from './view/tables.ts';
 
 /**
  * Files of one part of a tree. After a split, or a merge of a range of keys, several parts of a tree have a part of a file each: all of
@@ -84,12 +84,12 @@ export interface StoreStats {
   readonly families: readonly FamilyRecord[];
   readonly shards: readonly ShardStats[];
   readonly totals: { readonly delta: TierStats; readonly current: TierStats; readonly history: TierStats };
-  readonly blockCache: Tables['blockStats'];
+  readonly blockCache: BlockCacheStats;
   /** Rows that were read lately, one by one. Its `bytesMax` grows and shrinks, at the cost of that for blocks. A row that answers only after newer files were asked is a miss, and then a hit. */
   readonly rowCache: RowCacheStats;
   /** Where rows lie in cached blocks, as far as those leave memory for it. */
-  readonly hashIndex: Tables['index']['stats'];
-  readonly openFiles: Tables['openStats'];
+  readonly hashIndex: HashIndexStats;
+  readonly openFiles: BlockCacheStats;
   /** `undefined` without a cache on disk. */
   readonly diskCache: DiskCacheStats | undefined;
   /** Of the backends since this handle was opened: with the requests of others that share them, as those of `memory:NAME` do. */

@@ -29,6 +29,8 @@ import type {
   WriteOptions,
   WriteResult,
 } from './api.ts';
+import { StoredFiles } from './cache/stored-files.ts';
+import { warmRange } from './cache/warm-range.ts';
 import { closedError } from './closed-error.ts';
 import { conditionOf, readEarly } from './commit/condition.ts';
 import type { CommitRequest } from './commit/pending.ts';
@@ -60,8 +62,6 @@ import { runTransaction, type TransactOptions, type TransactResult } from './tra
 import type { Transaction } from './transaction/transaction.ts';
 import type { VerifyOptions, VerifyReport } from './verify/verify-report.ts';
 import { verifyStore } from './verify/verify-store.ts';
-import { StoredFiles } from './view/stored-files.ts';
-import { warmRange } from './view/warm-range.ts';
 
 /** An open store. Made by {@link open}. */
 export class Store {

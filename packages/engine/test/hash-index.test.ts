@@ -5,9 +5,9 @@ import { type Block, DELETE, encodeSst, FoundRow, MERGE, PUT, type Row, Sst } fr
 import { virtualClock } from '@clortho/testkit';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
+import { HashIndex } from '../src/cache/hash-index.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { Fences } from '../src/read/fences.ts';
-import { HashIndex } from '../src/view/hash-index.ts';
 import { text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 

@@ -4,9 +4,9 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { FileEntry } from '@clortho/manifest';
 import { expect, it, onTestFinished } from 'vitest';
+import type { Tables } from '../src/cache/tables.ts';
 import { open, type Store } from '../src/index.ts';
 import { rangeDeletesOf } from '../src/read/range-deletes.ts';
-import type { Tables } from '../src/view/tables.ts';
 import { hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
 setFlagsFromString('--expose-gc');

@@ -2,8 +2,8 @@
 
 import { fileObjectStore, type ObjectStore } from '@clortho/object-store';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { SpareMemory } from '../src/cache/spare-memory.ts';
 import { type OpenOptions, open } from '../src/index.ts';
-import { SpareMemory } from '../src/view/spare-memory.ts';
 import { text } from './support/answers.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
 

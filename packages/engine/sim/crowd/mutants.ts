@@ -54,7 +54,7 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     'what came damaged stays on disk',
-    'engine/dist/view/tables.js',
+    'engine/dist/cache/file-readers.js',
     '(block) => files.distrust(file, block)',
     '() => {}',
   ),
@@ -99,7 +99,7 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
   mutant(
     'merges fail for good once one has met damage',
     'engine/dist/maintenance/compaction-job.js',
-    'context.tables.distrust(inputsOf(plan));',
-    'context.tables.readOnce = () => Promise.reject(error);',
+    'context.tables.files.distrust(input);',
+    'context.tables.written.readOnce = () => Promise.reject(error);',
   ),
 ];

@@ -18,9 +18,9 @@ import {
   swapHeads,
 } from '@clortho/manifest';
 import type { CommitToken, WriteResult } from '../api.ts';
+import type { Tables } from '../cache/tables.ts';
 import type { KnownRows } from '../read/known-rows.ts';
 import { newestCommit, type StoreView, stateOfShard } from '../view/store-view.ts';
-import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { CatchUp } from './catch-up.ts';
 import type { Condition } from './condition.ts';
@@ -134,7 +134,9 @@ export class Swapper {
       if ((await swapHeads(manifest, prepared)) === 'lost') return undefined;
       // This may take turns of the event loop, in which nobody must be told that nothing was committed.
       await Promise.all(
-        uploads.map(({ file, entry }) => tables.adopt(fileWith(entry, { run: timestamp }), file.bytes)),
+        uploads.map(({ file, entry }) =>
+          tables.written.adopt(fileWith(entry, { run: timestamp }), file.bytes),
+        ),
       );
       // No `await` unless it is due: until the commit is seen, what it has replaced is not known.
       const pace = new Pace(manifest.clock, 1);

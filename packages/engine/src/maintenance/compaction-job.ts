@@ -40,15 +40,15 @@ import {
   shortenUpper,
   type Tier,
 } from '@clortho/manifest';
+import { VanishedFile } from '../cache/stored-files.ts';
+import { Succession } from '../cache/succession.ts';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { fileEntryOf } from '../commit/file-entry-of.ts';
 import type { HeadRoom } from '../commit/head-room.ts';
 import type { Tuning } from '../options.ts';
 import { LOST } from '../view/races.ts';
 import { stateOfShard } from '../view/store-view.ts';
-import { VanishedFile } from '../view/stored-files.ts';
-import { Succession } from '../view/succession.ts';
-import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { ByteRate } from './byte-rate.ts';
 import { JobOutputs } from './job-outputs.ts';
@@ -113,7 +113,8 @@ export async function runMerge(
   const isWanted = (tier: Tier): boolean => tier !== 'history' && 2 * bytesNear >= bytesRead;
   const draftFor = async (output: MergeOutputFacts): Promise<OutputDraft | undefined> => {
     const { file } = output;
-    if (isWanted(file.tier) && context.tables.wouldKeep(file, bytesOf(kept), plan.inputs)) return undefined;
+    if (isWanted(file.tier) && context.tables.written.wouldKeep(file, bytesOf(kept), plan.inputs))
+      return undefined;
     const draft = await manifest.objects.draft?.();
     if (draft === undefined) return undefined;
     const publish = (id: string): Promise<string> =>
@@ -129,10 +130,15 @@ export async function runMerge(
     open: (file) => ({
       read: async (offset, length, until) => {
         await spend(length, until ?? signal);
-        const { bytes, nearBytes } = await context.tables.readOnce(file, offset, length, until ?? signal);
+        const { bytes, nearBytes } = await context.tables.written.readOnce(
+          file,
+          offset,
+          length,
+          until ?? signal,
+        );
         bytesRead += bytes.length;
         // A merged run that was left to this machine's disk for want of readers must not leave base cold, too.
-        const isLocalRun = context.tables.isLocal && file.tier === 'delta' && file.level > 0;
+        const isLocalRun = context.tables.files.isLocal && file.tier === 'delta' && file.level > 0;
         bytesNear += isLocalRun ? bytes.length : nearBytes;
         return bytes;
       },
@@ -151,7 +157,7 @@ export async function runMerge(
       headBytes -= content?.length ?? 0;
       const bytes = content ?? whole;
       const entry = await outputs.add(bytes, (id) => entryOf(output, family, id, content), signal);
-      const isKept = isWanted(tier) && context.tables.keep(entry, bytes, bytesOf(kept), plan.inputs);
+      const isKept = isWanted(tier) && context.tables.written.keep(entry, bytes, bytesOf(kept), plan.inputs);
       if (isKept) kept.push(entry);
       const isHeld = tier !== 'history' && (await succession.add(entry, bytes));
       if (content !== undefined) return [whole];
@@ -167,7 +173,8 @@ export async function runMerge(
     collectors: family.collectorReferences,
     writer: { codec: family.record.codec, blockBytes: tuning.blockBytes },
     targetFileBytes:
-      tuning.fileBytes ?? (context.tables.isLocal ? localOutputBytes(keeper.view, plan.inputs) : undefined),
+      tuning.fileBytes ??
+      (context.tables.files.isLocal ? localOutputBytes(keeper.view, plan.inputs) : undefined),
     salt: manifest.random.uint32(),
   };
   // What could not be written again is tried again when the floor rises once more, or when it is committed.
@@ -190,11 +197,12 @@ export async function runMerge(
       rowsWritten: result.rowsWritten,
     };
   } catch (error) {
-    if (isClorthoError(error, 'CLORTHO_CORRUPT')) context.tables.distrust(inputsOf(plan));
+    if (isClorthoError(error, 'CLORTHO_CORRUPT'))
+      for (const input of inputsOf(plan)) context.tables.files.distrust(input);
     if (!(error instanceof VanishedFile)) throw error;
     await keeper.refresh();
     if (!isLiveIn(context, shard, error.file)) return undefined;
-    context.tables.tellLost(error);
+    context.tables.files.tellLost(error);
     throw error;
   } finally {
     stopRenewing();

@@ -24,7 +24,7 @@ import {
   uploadObject,
 } from '@clortho/manifest';
 import { checkChecksums, FOOTER_BYTES } from '@clortho/sst';
-import { MERGE_LANE } from '../view/stored-files.ts';
+import { MERGE_LANE } from '../cache/stored-files.ts';
 
 /** How many files are copied at a time: each is in memory as a whole. */
 const COPIES_MAX = 4;

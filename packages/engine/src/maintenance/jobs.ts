@@ -23,6 +23,7 @@ import {
   type Work,
 } from '@clortho/compaction';
 import type { ManifestContext, ShardState } from '@clortho/manifest';
+import type { Tables } from '../cache/tables.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { HeadRoom } from '../commit/head-room.ts';
 import type { Metrics } from '../metrics/metrics.ts';
@@ -30,7 +31,6 @@ import { observedJob } from '../metrics/observed-job.ts';
 import type { TimeMode, Tuning } from '../options.ts';
 import type { HeldReader } from '../snapshot/held.ts';
 import { newestCommit, stateOfShard } from '../view/store-view.ts';
-import type { Tables } from '../view/tables.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { ByteRate } from './byte-rate.ts';
 import { changeFiles, type JobContext, type MergeRunner, runMerge } from './compaction-job.ts';

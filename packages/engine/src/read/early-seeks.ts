@@ -15,7 +15,7 @@
 import { abortable, type Hash64 } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, type SstCursor, type Step } from '@clortho/sst';
-import type { Tables } from '../view/tables.ts';
+import type { Tables } from '../cache/tables.ts';
 
 /** So many files are sought together for each operand that was found: what lies below a put is read in vain. */
 const SEEKS_PER_OPERAND = 4;
@@ -54,9 +54,9 @@ export class EarlySeeks {
     // That all versions so far are operands.
     let chance = awaited.merges / awaited.rows;
     for (const file of files) {
-      if (left === 0 || chance <= 1 / 2 || !this.#tables.mayReadEarly) return;
+      if (left === 0 || chance <= 1 / 2 || !this.#tables.files.mayReadEarly) return;
       const sst = this.#tables.get(file);
-      if (sst === undefined) this.#tables.openAhead(file, signal);
+      if (sst === undefined) this.#tables.openings.openAhead(file, signal);
       if (sst?.mayContain(this.#hash.low, this.#hash.high) !== true) continue;
       if (!this.#cursors.has(file)) this.#seek(file, sst.cursor());
       left -= 1;

@@ -20,8 +20,9 @@ import {
   type Step,
   type Turn,
 } from '@clortho/sst';
+import { OPENINGS_AHEAD_MAX } from '../cache/openings.ts';
+import type { Tables } from '../cache/tables.ts';
 import { overlapping } from '../overlapping.ts';
-import { OPENINGS_AHEAD_MAX, type Tables } from '../view/tables.ts';
 
 /** The first files take about so much together, by a block of each; the next ones so many times what those may. */
 const FIRST_BYTES = 1024 * 1024;
@@ -145,7 +146,7 @@ export class KeyVersions {
       for (let others = at < AT_ONCE_MAX ? undefined : turn?.(); others !== undefined; others = turn?.())
         await abortable(others, signal);
       throwIfAborted(signal);
-      const sst = await this.#tables.open(files[at] as FileEntry, signal);
+      const sst = await this.#tables.openings.open(files[at] as FileEntry, signal);
       if (this.#mayHold(sst)) opened[at] = sst;
     });
     return opened;

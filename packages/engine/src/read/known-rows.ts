@@ -19,11 +19,11 @@ import type { MissCurve, RowCache, RowCacheStats } from '@clortho/block-cache';
 import type { Resolved } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { PUT } from '@clortho/sst';
+import { curveOfShares, ROW_OVERHEAD_BYTES, type RowShareholder } from '../cache/cache-balance.ts';
+import { MissCosts } from '../cache/miss-costs.ts';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import type { ReducedRows } from '../commit/reduce.ts';
-import { curveOfShares, ROW_OVERHEAD_BYTES, type RowShareholder } from '../view/cache-balance.ts';
-import { MissCosts } from '../view/miss-costs.ts';
-import type { Tables } from '../view/tables.ts';
 import { holdsKey } from './file-bounds.ts';
 import { Lineages } from './lineages.ts';
 import { MissedKeys } from './missed-keys.ts';
@@ -193,7 +193,7 @@ export class KnownRows implements RowShareholder {
     const { bytes, keyStarts, keyEnds, valueEnds } = columns;
     const { number } = family.record;
     // Elsewhere a row that is pushed out may cost a request.
-    const mayKeep = this.#tables.isLocal && !this.#tables.isFull;
+    const mayKeep = this.#tables.files.isLocal && !this.#tables.blocks.isFull;
     for (let row = from; row < to; row += 1) {
       const operation = order[row] as number;
       const [keyStart, keyEnd] = [keyStarts[operation] as number, keyEnds[operation] as number];

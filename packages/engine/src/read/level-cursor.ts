@@ -19,7 +19,7 @@ import {
   type SstCursor,
   type Step,
 } from '@clortho/sst';
-import type { Tables } from '../view/tables.ts';
+import type { Tables } from '../cache/tables.ts';
 import { isBelowUpper } from './file-bounds.ts';
 
 /** Counts of blocks over all files that the cursor visited. */
@@ -173,7 +173,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
       return this.#arrive(await this.#toldOfReadAhead(this.#cursor).load(signal));
     }
     const file = this.#files[this.#index] as FileEntry;
-    const sst = await this.#tables.open(file, signal, this.#cursors.needsAll(file));
+    const sst = await this.#tables.openings.open(file, signal, this.#cursors.needsAll(file));
     return this.#arrive(this.#moveInto(sst, file));
   }
 
@@ -210,7 +210,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   #openAhead(signal: AbortSignal | undefined): void {
     for (let ahead = this.#cursor === undefined ? 0 : 1; ahead <= 1 + this.#filesUnread; ahead += 1) {
       const file = this.#files[this.#index + (this.#forward ? ahead : -ahead)];
-      if (file !== undefined) this.#tables.openAhead(file, signal, this.#cursors.needsAll(file));
+      if (file !== undefined) this.#tables.openings.openAhead(file, signal, this.#cursors.needsAll(file));
     }
   }
 

@@ -18,8 +18,9 @@ import { allEnded, EMPTY_BYTES, equalSlices, type Hash64, hashBytes } from '@clo
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
+import { OPENINGS_AHEAD_MAX } from '../cache/openings.ts';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
-import { OPENINGS_AHEAD_MAX, type Tables } from '../view/tables.ts';
 import { EarlySeeks } from './early-seeks.ts';
 import { fencesOf } from './fences.ts';
 import { holdsKey, isFromLower } from './file-bounds.ts';
@@ -247,7 +248,7 @@ export class Lookup {
 
   async #loadFile(isAlone: boolean, signal: AbortSignal | undefined): Promise<void> {
     if (this.#opening !== undefined) {
-      const opening = this.#open().tables.open(this.#opening, signal);
+      const opening = this.#open().tables.openings.open(this.#opening, signal);
       this.#openAhead(signal);
       this.#seekAhead(signal);
       this.#opened = await opening;
@@ -293,7 +294,7 @@ export class Lookup {
 
   /** Returns what a known row would have saved, in reads. */
   #cost({ tables }: LookupTarget): number {
-    return this.#reads + (this.#group.length > 1 && tables.isLocal ? READS_PER_FOLD : 0);
+    return this.#reads + (this.#group.length > 1 && tables.files.isLocal ? READS_PER_FOLD : 0);
   }
 
   /** Returns BLOCKED, unless the known rows can answer in place of the files that are left. */
@@ -314,7 +315,7 @@ export class Lookup {
     for (let at = this.#next; at < this.#tier.length && left > 0; at += 1) {
       const file = this.#tier[at] as FileEntry;
       if (!this.#mayHold(file)) continue;
-      tables.openAhead(file, signal);
+      tables.openings.openAhead(file, signal);
       left -= 1;
     }
   }
@@ -323,7 +324,7 @@ export class Lookup {
   #seekAhead(signal: AbortSignal | undefined): void {
     if (this.#group.length === 0 || this.#sorted) return;
     const { tables, folds, family, files, time } = this.#open();
-    if (!tables.mayReadEarly || folds.has(family, this.#key, this.#hash, time.asOf)) return;
+    if (!tables.files.mayReadEarly || folds.has(family, this.#key, this.#hash, time.asOf)) return;
     const count = Math.min(EARLY_PER_ASKED * this.#asked, OPENINGS_AHEAD_MAX);
     const first = fencesOf(files.current).firstReaching(this.#key);
     const next: FileEntry[] = [];

@@ -143,7 +143,7 @@ export class Lookups<T> {
       this.#riders < this.#ridersMax &&
       lookup.file?.tier === 'current' &&
       family.record.merge === undefined &&
-      (tables.isLocal || this.#isDense)
+      (tables.files.isLocal || this.#isDense)
     );
   }
 

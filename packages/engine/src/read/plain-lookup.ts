@@ -5,7 +5,7 @@
  *
  * A key that nobody has written since delta began is asked of the hash index first, for all of current at once.
  * No versions are gathered and no cursor is moved; the row is left where it lies. Whatever needs more (an operand, a
- * file or a block that has to be loaded) is left to `lookup.ts`. Right after a merge its inputs may still answer (`view/stand-ins.ts`).
+ * file or a block that has to be loaded) is left to `lookup.ts`. Right after a merge its inputs may still answer (`cache/stand-ins.ts`).
  *
  * Invariants:
  * - Where it decides, it decides as `lookup.ts` does for the newest state, but that its row may have expired.
@@ -14,8 +14,8 @@ import type { Hash64 } from '@clortho/base';
 import type { CompactionFile } from '@clortho/compaction';
 import { type FamilyFiles, NO_FILES } from '@clortho/manifest';
 import { BLOCKED, END, FoundRow, NEVER, NO_RANGE_DELETE, PUT, ROW, type Sst, type Step } from '@clortho/sst';
-import { isWorthIndexing } from '../view/hash-index.ts';
-import type { Tables } from '../view/tables.ts';
+import { isWorthIndexing } from '../cache/hash-index.ts';
+import type { Tables } from '../cache/tables.ts';
 import { type Fences, fencesOf } from './fences.ts';
 import { holdsKey, isCut, isFromLower, spans } from './file-bounds.ts';
 import { deletedUpTo } from './range-deletes.ts';
@@ -59,7 +59,7 @@ export class PlainLookup {
   /** Tells whether {@link PlainLookup.find} would return INDEXED for a row of Current, where that shows without a look at any file. */
   isIndexed(files: Files, key: Uint8Array, low: number, high: number, writtenUpTo: number): boolean {
     const { oldest, fences } = this.#outlineOf(files);
-    return writtenUpTo < oldest && this.#tables.index.findInRun(fences.run, key, low, high);
+    return writtenUpTo < oldest && this.#tables.blocks.index.findInRun(fences.run, key, low, high);
   }
 
   /**
@@ -131,7 +131,7 @@ export class PlainLookup {
   }
 
   #findIn(file: CompactionFile, key: Uint8Array, hash: Hash64, isExpected: boolean): Outcome {
-    const { index } = this.#tables;
+    const { index } = this.#tables.blocks;
     const isIndexed = isWorthIndexing(file) && file.minTimestamp > this.#judgedUpTo;
     if (isIndexed && index.find(file.id, key, hash)) return INDEXED;
     const sst = this.#tables.get(file);
@@ -145,7 +145,7 @@ export class PlainLookup {
 
   /** Tells the index that a run has the file in which it has just found a row, and whether the bounds hide any. */
   #noteShown(file: CompactionFile, run: number): void {
-    const shown = this.#tables.index.places.file;
+    const shown = this.#tables.blocks.index.places.file;
     // The row may be a stand-in's.
     if (shown.run === run || shown.id !== file.id) return;
     const summary = this.#tables.get(file)?.summary;

@@ -11,9 +11,9 @@ import type { Resolved } from '@clortho/compaction';
 import { type FamilyFiles, NO_FILES, type ShardState } from '@clortho/manifest';
 import { BLOCKED, NEVER, ROW } from '@clortho/sst';
 import type { OwnBytes } from '../api.ts';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { checkOutsideFilter } from '../catalog/filter-guard.ts';
-import type { Tables } from '../view/tables.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
@@ -142,7 +142,7 @@ export class PointReads {
   #prefetch(low: number): void {
     const { known, tables } = this.#context;
     this.#doubt -= 1;
-    tables.index.places.prefetch(low);
+    tables.blocks.index.places.prefetch(low);
     known.prefetch(low);
   }
 
@@ -230,7 +230,8 @@ export function toVersion(resolved: Resolved): FoundVersion {
 }
 
 /** Returns the value that the hash index shows. */
-function indexedValue({ index: { places } }: Tables): OwnBytes {
+function indexedValue({ blocks }: Tables): OwnBytes {
+  const { places } = blocks.index;
   return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
 }
 

@@ -21,7 +21,7 @@ import {
   type RangeDeletes,
   type Sst,
 } from '@clortho/sst';
-import type { Tables } from '../view/tables.ts';
+import type { Tables } from '../cache/tables.ts';
 import { RangeDeleteUnion } from './range-delete-union.ts';
 
 /** So few are one index, made anew for every state of the tier. */
@@ -152,7 +152,7 @@ function groupEnd(files: readonly FileEntry[], first: number, left: number): num
 async function load(tables: Tables, group: Group): Promise<void> {
   if (group.kept.index !== undefined) return;
   const make = async (): Promise<void> => {
-    const opened = await Promise.all(group.files.map((file) => tables.open(file)));
+    const opened = await Promise.all(group.files.map((file) => tables.openings.open(file)));
     group.kept.index ??= await new Pace(tables.clock, 1).run(indexOf(group, opened));
   };
   group.kept.loading ??= make().finally(() => {

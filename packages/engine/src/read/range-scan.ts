@@ -24,6 +24,7 @@ import {
 import { NO_FILES, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { BLOCKED, END, ROW, type Step } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { finishesWithin } from '../finishes-within.ts';
 import { checkOrder } from '../input/range.ts';
@@ -31,7 +32,6 @@ import type { TimeMode } from '../options.ts';
 import { type NewerViews, RESTARTS_MAX, viewAfter } from '../view/restarts.ts';
 import type { ScannedViews } from '../view/scanned-views.ts';
 import { positionsOf, positionsWithin, type StoreView, shardInterval } from '../view/store-view.ts';
-import type { Tables } from '../view/tables.ts';
 import { GatheredRows } from './gathered-rows.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';

@@ -18,6 +18,7 @@ import type {
   ScanOptions,
   Timestamp,
 } from '../api.ts';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { checkKeys, heldKeyBytes, keyBytes } from '../input/bytes.ts';
 import { KeyList } from '../input/key-list.ts';
@@ -27,7 +28,6 @@ import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
 import { viewAfter } from '../view/restarts.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
-import type { Tables } from '../view/tables.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { LookupTarget } from './lookup.ts';

@@ -17,7 +17,7 @@ import { arrayOf, type KeyInterval, keyInterval } from '@clortho/base';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { type BlockCursor, NEVER, type NeededTimes, type Sst, type SstCursor, type Turn } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
-import type { Tables } from '../view/tables.ts';
+import type { Tables } from '../cache/tables.ts';
 import { currentWithin, fencesOf } from './fences.ts';
 import { cursorWithin, isBelowUpper, isFromLower, overlaps } from './file-bounds.ts';
 import { orderOf } from './history-order.ts';
@@ -206,7 +206,11 @@ export class ShardCursor {
     if (!expects || !inputs.some((input) => input.awaitsAsked)) this.#loads += 1;
     this.#isLong ||= this.#loads >= PREFETCH_FROM_LOADS;
     if (!this.#isLong || inputs.length === 1) return;
-    for (let left = Math.min(inputs.length, PREFETCHES_PER_LOAD); left > 0 && tables.mayReadEarly; left -= 1)
+    for (
+      let left = Math.min(inputs.length, PREFETCHES_PER_LOAD);
+      left > 0 && tables.files.mayReadEarly;
+      left -= 1
+    )
       inputs[this.#prefetches++ % inputs.length]?.prefetch(signal);
   }
 

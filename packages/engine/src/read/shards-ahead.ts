@@ -28,6 +28,6 @@ export function openShardsAhead(
     for (const file of wanted) blocksLeft -= file.blocks;
     filesLeft -= wanted.length;
     if (blocksLeft < 0 || filesLeft < 0) return;
-    for (const file of wanted) tables.openAhead(file, signal, range.needsAll(file));
+    for (const file of wanted) tables.openings.openAhead(file, signal, range.needsAll(file));
   }
 }

@@ -8,7 +8,7 @@
  * - Who only writes keeps no row, and tells of small commits alone.
  */
 import type { FileEntry } from '@clortho/manifest';
-import { isWorthIndexing } from '../view/hash-index.ts';
+import { isWorthIndexing } from '../cache/hash-index.ts';
 
 /** Files with so many rows are told, … */
 const ALWAYS_TOLD_ROWS = 1024;

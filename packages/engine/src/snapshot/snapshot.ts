@@ -99,7 +99,7 @@ export class Snapshot {
           // This machine may have slept through its lease, which its clock need not show.
           await session.renew();
           this.#check(undefined);
-          context.reader.tables.tellLost(lost);
+          context.reader.tables.files.tellLost(lost);
           throw lost;
         },
       },

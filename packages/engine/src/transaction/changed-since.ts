@@ -12,6 +12,7 @@
 import { compareBytes, hashBytes, isClorthoError, type KeyInterval, keySuccessor, Pace } from '@clortho/base';
 import { type FileEntry, horizonOf, type ShardState } from '@clortho/manifest';
 import { BLOCKED, END, NEVER } from '@clortho/sst';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
 import { currentWithin } from '../read/fences.ts';
@@ -19,7 +20,6 @@ import { cursorWithin, overlaps } from '../read/file-bounds.ts';
 import { orderOf } from '../read/history-order.ts';
 import { filesOf } from '../read/point-reads.ts';
 import { deletedUpTo, loadRangeDeletes } from '../read/range-deletes.ts';
-import type { Tables } from '../view/tables.ts';
 
 /** As many as a read has runs. */
 const FILES_AT_ONCE = 12;
@@ -115,7 +115,7 @@ async function hasLaterRangeDelete(
 async function hasLaterRow(tables: Tables, file: FileEntry, question: Question): Promise<boolean> {
   const { interval, since, signal } = question;
   const isHistory = file.tier === 'history';
-  const cursor = cursorWithin(await tables.open(file, signal, true), file, {
+  const cursor = cursorWithin(await tables.openings.open(file, signal, true), file, {
     lower: interval.start,
     upper: interval.end,
     needed: isHistory ? { endsAbove: since } : { above: since },

@@ -21,6 +21,7 @@ import {
 } from '@clortho/base';
 import { type Edit, type ShardState, shardPosition } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
 import { overlaps } from '../read/file-bounds.ts';
@@ -33,7 +34,6 @@ import {
   shardInterval,
   stateOfShard,
 } from '../view/store-view.ts';
-import type { Tables } from '../view/tables.ts';
 import { isKnownUnchanged, mayHaveChanged } from './changed-since.ts';
 import { RowDigest } from './row-digest.ts';
 

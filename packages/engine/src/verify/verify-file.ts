@@ -3,13 +3,13 @@ import { type Clock, isClorthoError, Pace, throwIfAborted } from '@clortho/base'
 import { type FileEntry, horizonOf, NO_FILES, objectKey, onceMoreIfDamaged } from '@clortho/manifest';
 import { DELETE, type RowKind, Sst } from '@clortho/sst';
 import type { HistoryEntry } from '../api.ts';
+import { VanishedFile } from '../cache/stored-files.ts';
+import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { holdsKey } from '../read/file-bounds.ts';
 import { entryOf, type HistoryPages, readHistory } from '../read/read-history.ts';
 import { startsOverFor } from '../view/restarts.ts';
 import { type StoreView, shardInterval } from '../view/store-view.ts';
-import { VanishedFile } from '../view/stored-files.ts';
-import type { Tables } from '../view/tables.ts';
 import { isDamage, type ListedFile } from './references.ts';
 import { differencesOf, impossibilitiesOf } from './verify-entry.ts';
 import type { VerifyFinding, VerifyProblem } from './verify-report.ts';

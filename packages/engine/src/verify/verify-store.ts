@@ -10,8 +10,8 @@
  */
 import { shared, throwIfAborted, withEither } from '@clortho/base';
 import { type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
+import type { Tables } from '../cache/tables.ts';
 import type { Catalog } from '../catalog/catalog.ts';
-import type { Tables } from '../view/tables.ts';
 import { fetchedAhead } from './fetched-ahead.ts';
 import { type ListedFile, type References, type ReferencesContext, readReferences } from './references.ts';
 import { type FileContext, type VerifiedFile, verifyFile } from './verify-file.ts';

@@ -1,7 +1,7 @@
 /** Lets go of cached files that a newer view does not list any more. */
 import { allFiles, type FamilyFiles, type FileEntry, NO_FILES, TIERS } from '@clortho/manifest';
+import type { Tables } from '../cache/tables.ts';
 import { type StoreView, stateOfShard } from './store-view.ts';
-import type { Tables } from './tables.ts';
 
 /** A tier of fewer files is looked through. */
 const INDEXED_FILES_MIN = 64;

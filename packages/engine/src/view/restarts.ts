@@ -8,8 +8,8 @@
  * Invariant: a store is never called corrupt because others were faster than its reader.
  */
 import { abortable, ClorthoError, isClorthoError } from '@clortho/base';
+import { VanishedFile } from '../cache/stored-files.ts';
 import type { StoreView } from './store-view.ts';
-import { VanishedFile } from './stored-files.ts';
 
 /** How often a read starts over because what it needs was replaced under it, before it gets any further. */
 export const RESTARTS_MAX = 8;

@@ -5,9 +5,10 @@
  * Invariants:
  * - No view is kept alive here: a scan that is dropped without being closed counts until its view is collected.
  */
+
+import type { Tables } from '../cache/tables.ts';
 import { forgetDropped } from './forget-dropped.ts';
 import type { StoreView } from './store-view.ts';
-import type { Tables } from './tables.ts';
 
 interface Scanned {
   readonly view: WeakRef<StoreView>;

@@ -17,11 +17,11 @@ it.each([
     const { bytes, tailBytes, blocks, rows, merges } = summary;
     const file = { id: 'file', content, bytes, tailBytes, blocks, rows, merges } as FileEntry;
     const tables = newTables(1024 * 1024, 1024 * 1024);
-    await tables.open(file);
+    await tables.openings.open(file);
     const seeks = new EarlySeeks(tables, encodeUtf8(key), { low: 0, high: 0 }, NEVER);
     seeks.begin(file, [file], 1, undefined);
     await systemClock.sleep(0);
     seeks.end();
-    expect(tables.blockStats.loads).toBe(loads);
+    expect(tables.blocks.stats.loads).toBe(loads);
   },
 );

@@ -2,9 +2,9 @@
 import { type FamilyFiles, type FileEntry, type ShardState, TIERS } from '@clortho/manifest';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Tables } from '../../src/cache/tables.ts';
 import { forgetDropped } from '../../src/view/forget-dropped.ts';
 import type { StoreView } from '../../src/view/store-view.ts';
-import type { Tables } from '../../src/view/tables.ts';
 
 function tierOf(family: number, numbers: readonly number[]): FileEntry[] {
   return numbers.map((number) => ({ id: `${family}/${number}`, family }) as FileEntry);

@@ -1,7 +1,7 @@
 /** How files that are forgotten leave the cache on disk. */
 import { virtualClock } from '@clortho/testkit';
 import { expect, it } from 'vitest';
-import { ForgottenFiles } from '../../src/view/forgotten-files.ts';
+import { ForgottenFiles } from '../../src/cache/forgotten-files.ts';
 
 /** Returns files that take a millisecond each to be removed, and which of them were begun. */
 function scene(goesOn = true) {

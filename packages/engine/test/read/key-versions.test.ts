@@ -46,7 +46,7 @@ async function listed(files: readonly FileEntry[], below: number) {
   for (let step: Step = BLOCKED; ; step = versions.next()) {
     while (step === BLOCKED) step = await versions.load(undefined);
     if (step !== ROW) break;
-    found.push({ timestamp: versions.row.timestamp, opened: tables.openStats.entries });
+    found.push({ timestamp: versions.row.timestamp, opened: tables.openFiles.stats.entries });
   }
   versions.close();
   return found;

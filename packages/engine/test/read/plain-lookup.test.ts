@@ -19,14 +19,14 @@ import {
 } from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
+import { HashIndex } from '../../src/cache/hash-index.ts';
+import { StandIns } from '../../src/cache/stand-ins.ts';
+import type { Tables } from '../../src/cache/tables.ts';
 import { fileEntryOf } from '../../src/commit/file-entry-of.ts';
 import { open } from '../../src/index.ts';
 import { holdsKey } from '../../src/read/file-bounds.ts';
 import { INDEXED, PlainLookup } from '../../src/read/plain-lookup.ts';
 import { NO_FLOOR } from '../../src/read/read-time.ts';
-import { HashIndex } from '../../src/view/hash-index.ts';
-import { StandIns } from '../../src/view/stand-ins.ts';
-import type { Tables } from '../../src/view/tables.ts';
 import { newBackends } from '../support/backends.ts';
 
 const KEYS = 24;
@@ -69,7 +69,11 @@ function isIndexed(lookup: PlainLookup, files: Omit<FamilyFiles, 'history'>, num
 
 function lookupIn(ssts: ReadonlyMap<string, Sst>, standIns: StandIns): PlainLookup {
   const index = newIndex(0);
-  return new PlainLookup({ index, standIns, get: ({ id }: FileEntry) => ssts.get(id) } as unknown as Tables);
+  return new PlainLookup({
+    blocks: { index },
+    standIns,
+    get: ({ id }: FileEntry) => ssts.get(id),
+  } as unknown as Tables);
 }
 
 function find(
@@ -177,7 +181,7 @@ it('asks the index for all of current, and is shown no row that bounds hide, or 
     fc.property(fc.tuple(run, run, run), fc.array(read, { minLength: 50, maxLength: 50 }), (runs, reads) => {
       const sst = Sst.openBytes(bytes);
       const index = newIndex();
-      const tables = { index, standIns: new StandIns(), get: () => sst } as unknown as Tables;
+      const tables = { blocks: { index }, standIns: new StandIns(), get: () => sst } as unknown as Tables;
       const lookup = new PlainLookup(tables);
       const states = runs.map((current): FamilyFiles => ({ delta: [], current, history: [] }));
       while (index.stats.rows === 0) find(lookup, { delta: [], current: [whole] }, 0, 0);
@@ -289,7 +293,7 @@ it('takes no stand-in for a file of the run that it has answered for', async () 
   const warm = Sst.openBytes(bytes);
   const [index, standIns] = [newIndex(), new StandIns()];
   const get = ({ id }: FileEntry): Sst => (id === 'input' ? warm : cold);
-  const lookup = new PlainLookup({ index, standIns, get } as unknown as Tables);
+  const lookup = new PlainLookup({ blocks: { index }, standIns, get } as unknown as Tables);
   while (index.stats.rows === 0) find(lookup, { delta: [], current: [input] }, 0, 0);
   standIns.begin([input], ['output']);
   const merged = { delta: [], current: [output] };

@@ -5,9 +5,9 @@ import type { RangeDelete } from '@clortho/sst';
 import { RangeDeleteIndex } from '@clortho/sst';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
+import type { Tables } from '../../src/cache/tables.ts';
 import { RangeDeleteUnion } from '../../src/read/range-delete-union.ts';
 import { loadRangeDeletes, rangeDeletesOf } from '../../src/read/range-deletes.ts';
-import type { Tables } from '../../src/view/tables.ts';
 
 const KEYS = 24;
 const keyOf = (number: number): Uint8Array => Uint8Array.of(number >>> 8, number & 255);
@@ -43,7 +43,7 @@ it('many files have few indexes, and each range delete goes into few', async () 
     return { start: keyOf(2 * at), end: keyOf(2 * at + 1), timestamp: 1 };
   });
   const tables = {
-    open: () => Promise.resolve({ rangeDeletesBy: () => [rangeDeletes] }),
+    openings: { open: () => Promise.resolve({ rangeDeletesBy: () => [rangeDeletes] }) },
     clock: systemClock,
   } as unknown as Tables;
   const of = vi.spyOn(RangeDeleteIndex, 'inSteps');

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { ReadAheadBudget } from '../../src/view/read-ahead-budget.ts';
+import { ReadAheadBudget } from '../../src/cache/read-ahead-budget.ts';
 
 const KIB = 1024;
 const MIB = 1024 * KIB;

@@ -1,7 +1,7 @@
 /** What the balance of the caches makes of given curves. */
 import { expect, it } from 'vitest';
-import { CacheBalance, curveOfShares } from '../../src/view/cache-balance.ts';
-import { MissCosts } from '../../src/view/miss-costs.ts';
+import { CacheBalance, curveOfShares } from '../../src/cache/cache-balance.ts';
+import { MissCosts } from '../../src/cache/miss-costs.ts';
 
 /** A full cache whose shares hold so many values each, of a byte. */
 function holderOf(shares: number, values: number) {

@@ -11,9 +11,9 @@ it('files that are neither listed nor open are forgotten once they are many; the
   const tables = newTables(64 * 1024 * 1024, 100_000);
   const findsItsBlock = async (id: string): Promise<boolean> => {
     const file = { id, content, bytes: content.length, tailBytes: summary.tailBytes, blocks: 1 } as FileEntry;
-    const before = tables.blockStats.entries;
-    await (await tables.open(file)).get(key);
-    return tables.blockStats.entries === before;
+    const before = tables.blocks.stats.entries;
+    await (await tables.openings.open(file)).get(key);
+    return tables.blocks.stats.entries === before;
   };
   for (let id = 0; id < 2000; id += 1) await findsItsBlock(`${id}`);
   tables.forgetStrays(() => new Set(['500']));
@@ -42,9 +42,9 @@ function fileOf(id: string, blocks: number): FileEntry {
 it('to have a file opened ahead again and again does not make it outlast others', async () => {
   const tables = newTables(1 << 20, 100_000);
   const file = fileOf('ahead', 1);
-  await tables.open(file);
-  for (let load = 0; load < 5; load += 1) tables.openAhead(file, undefined);
-  for (let id = 0; id < 200; id += 1) await tables.open(fileOf(`${id}`, 1));
+  await tables.openings.open(file);
+  for (let load = 0; load < 5; load += 1) tables.openings.openAhead(file, undefined);
+  for (let id = 0; id < 200; id += 1) await tables.openings.open(fileOf(`${id}`, 1));
   expect(tables.get(file)).toBeUndefined();
 });
 
@@ -52,13 +52,13 @@ it('no more files are opened again than stay open, a few at a time, and none onc
   const tables = newTables(64 << 20, 200_000);
   const files = Array.from({ length: 200 }, (_, id) => fileOf(`${id}`, 4));
   const stop = new AbortController();
-  const calledOff = tables.reopen(files, stop.signal);
+  const calledOff = tables.openings.reopen(files, stop.signal);
   stop.abort();
   await calledOff;
-  const { loads } = tables.openStats;
+  const { loads } = tables.openFiles.stats;
   expect(loads).toBe(8);
   tables.clear();
-  await tables.reopen(files, new AbortController().signal);
+  await tables.openings.reopen(files, new AbortController().signal);
   expect(tables.isRead(files[8] as FileEntry)).toBe(true);
-  expect(tables.openStats.loads - loads).toBe(files.filter((file) => tables.isRead(file)).length);
+  expect(tables.openFiles.stats.loads - loads).toBe(files.filter((file) => tables.isRead(file)).length);
 });

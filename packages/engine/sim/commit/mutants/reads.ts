@@ -13,7 +13,7 @@ const EXPIRED = `this.#check(undefined);
                     // This machine may have slept through its lease, which its clock need not show.
                     await session.renew();
                     this.#check(undefined);
-                    context.reader.tables.tellLost(lost);
+                    context.reader.tables.files.tellLost(lost);
                     throw lost;`;
 
 /** See the module. */

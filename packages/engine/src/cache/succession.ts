@@ -21,8 +21,9 @@ import { type CompactionFile, compareUppers } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
 import { holdsKey, isBelowUpper, spans } from '../read/file-bounds.ts';
+import type { OpenedFromBytes } from './file-readers.ts';
 import { isWorthIndexing } from './hash-index.ts';
-import type { OpenedFromBytes, Tables } from './tables.ts';
+import type { Tables } from './tables.ts';
 
 /** The most that one merge holds. */
 const HELD_BYTES_MAX = 64 * 1024 * 1024;
@@ -84,13 +85,13 @@ export class Succession {
     const closed = this.#inputs.filter((input) => input.tier !== 'history' && !tables.isRead(input));
     const ids = new Set(closed.map(({ id }) => id));
     const isWorthIt = (file: FileEntry): boolean =>
-      ids.has(file.id) && file.blocks - tables.missingBlocks(file, 0, file.blocks) >= REOPENED_BLOCKS_MIN;
+      ids.has(file.id) && file.blocks - tables.blocks.missing(file, 0, file.blocks) >= REOPENED_BLOCKS_MIN;
     const wanted = [...new Set(closed.map(({ tier }) => tier))].flatMap((tier) =>
       files[tier].filter(isWorthIt),
     );
     if (wanted.length === 0) return;
     this.#reopening = new AbortController();
-    tables.reopen(wanted, this.#reopening.signal).catch(() => undefined);
+    tables.openings.reopen(wanted, this.#reopening.signal).catch(() => undefined);
   }
 
   /**
@@ -99,14 +100,15 @@ export class Succession {
    */
   async add(file: FileEntry, bytes: Uint8Array | undefined): Promise<boolean> {
     const tables = this.#tables;
-    const heldBytes = tables.isLocal ? 0 : (bytes?.length ?? 0);
+    const heldBytes = tables.files.isLocal ? 0 : (bytes?.length ?? 0);
     if (this.#isOver || this.#heldBytes + heldBytes > HELD_BYTES_MAX || tables.isWhole(file)) return false;
     // As of now: they may have been warmed since the merge began.
     if (!this.#inputs.some((input) => tables.isRead(input))) return false;
     this.#wasIndexed =
-      this.#inputs.reduce((sum, { id, rows }) => sum + 2 * tables.index.places.rowsOf(id) - rows, 0) > 0;
+      this.#inputs.reduce((sum, { id, rows }) => sum + 2 * tables.blocks.index.places.rowsOf(id) - rows, 0) >
+      0;
     this.#heldBytes += heldBytes;
-    const opened = await (bytes === undefined ? this.#openStored(file) : tables.openWritten(file, bytes));
+    const opened = await (bytes === undefined ? this.#openStored(file) : tables.written.open(file, bytes));
     if (opened === undefined) return false;
     const { sst, release } = opened;
     const { wanted, hot } = await this.#inheritanceOf(sst, file.blocks);
@@ -145,7 +147,7 @@ export class Succession {
     }
     // Readers may have loaded some, and inputs may have left no room among the protected.
     for (const { file, hot } of heirs) {
-      for (const ordinal of hot) this.#tables.protect(file, ordinal);
+      for (const ordinal of hot) this.#tables.blocks.protect(file, ordinal);
       if (pace.isDue()) await pace.pause();
     }
     for (const heir of unindexed) await this.#index(heir, pace, signal);
@@ -166,7 +168,7 @@ export class Succession {
 
   async #openStored(file: FileEntry): Promise<OpenedFromBytes | undefined> {
     try {
-      return { sst: await this.#tables.open(file), release: () => undefined };
+      return { sst: await this.#tables.openings.open(file), release: () => undefined };
     } catch {
       this.#tables.forget([file]);
       return undefined; // It stays cold. Whoever needs it asks again, and is told what is wrong with it.
@@ -177,7 +179,7 @@ export class Succession {
   #releaseBefore(heir: Heir | undefined): void {
     const tables = this.#tables;
     for (let next = this.#standing.at(-1); next !== undefined; next = this.#standing.at(-1)) {
-      if (heir !== undefined && isBelowUpper(next, heir.file.lower) && !tables.isTight) return;
+      if (heir !== undefined && isBelowUpper(next, heir.file.lower) && !tables.blocks.isTight) return;
       this.#standing.pop();
       tables.forget(tables.standIns.release(next.id));
     }
@@ -187,7 +189,7 @@ export class Succession {
   async #load(heir: Heir, pace: Pace, signal: AbortSignal): Promise<number> {
     let left = heir.wanted.reduce((sum, { first, end }) => sum + end - first, 0);
     const onBlock = (_: number, ordinal: number): Promise<void> | undefined => {
-      if (heir.hot.has(ordinal)) this.#tables.protect(heir.file, ordinal);
+      if (heir.hot.has(ordinal)) this.#tables.blocks.protect(heir.file, ordinal);
       left -= 1;
       return pace.step();
     };
@@ -204,7 +206,7 @@ export class Succession {
     if (!this.#wasIndexed || !isWorthIndexing(heir.file)) return;
     for (const { first, end } of heir.wanted) {
       for (let ordinal = first; ordinal < end && this.#isWanted(heir, signal); ordinal += 1) {
-        this.#tables.indexBlock(heir.file, ordinal);
+        this.#tables.blocks.offerToIndex(heir.file, ordinal);
         if (pace.isDue()) await pace.pause();
       }
     }
@@ -249,7 +251,7 @@ export class Succession {
 
   #rankIn(file: CompactionFile, sst: Sst, key: Uint8Array): Rank {
     if (!sst.isCached(key)) return 'absent';
-    return this.#tables.isProtected(file, sst.blockOf(key)) ? 'protected' : 'probation';
+    return this.#tables.blocks.isProtected(file, sst.blockOf(key)) ? 'protected' : 'probation';
   }
 }
 

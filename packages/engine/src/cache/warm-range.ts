@@ -33,8 +33,8 @@ import { expiredFloor } from '../read/read-time.ts';
 import type { ViewSource } from '../read/reader.ts';
 import { latestTime, nowOf } from '../read/time-of-read.ts';
 import type { Turns } from '../read/turns.ts';
-import { viewAfter } from './restarts.ts';
-import { type StoreView, shardInterval } from './store-view.ts';
+import { viewAfter } from '../view/restarts.ts';
+import { type StoreView, shardInterval } from '../view/store-view.ts';
 import type { Extent, StoredFiles } from './stored-files.ts';
 import type { Tables } from './tables.ts';
 
@@ -99,7 +99,7 @@ function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): 
   const extentOf = async ({ file, keys }: Part): Promise<Extent> => {
     if (isEmptyInterval(keys)) return { offset: file.bytes - file.tailBytes, bytes: file.tailBytes };
     return file.bytes > WHOLE_BYTES_MAX && !isInside(file, keys)
-      ? (await tables.openAside(file, signal)).extentOf(keys.start, keys.end)
+      ? (await tables.openings.openAside(file, signal)).extentOf(keys.start, keys.end)
       : { offset: 0, bytes: file.bytes };
   };
   return {
@@ -130,17 +130,17 @@ function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined)
   let isFull = false;
   /** Of the room that there is now: reads, and other calls, fill it as well. */
   const claim = (weight: number): boolean => {
-    isFull ||= !tables.shed(weight);
+    isFull ||= !tables.blocks.shed(weight);
     return !isFull;
   };
   const protect = async (part: Part): Promise<void> => {
     const sst = tables.isRead(part.file) ? tables.get(part.file) : undefined;
-    if (sst !== undefined) tables.protect(part.file, ...blocksOf(sst, part));
+    if (sst !== undefined) tables.blocks.protect(part.file, ...blocksOf(sst, part));
     await pace.step();
   };
   const isAtHand = (file: FileEntry): boolean => file.content !== undefined || tables.isWhole(file);
   return {
-    room: () => tables.roomByShedding(),
+    room: () => tables.blocks.roomByShedding(),
     protect,
     async bring(part) {
       const { file, keys } = part;
@@ -148,14 +148,14 @@ function memory({ tables, clock }: WarmContext, signal: AbortSignal | undefined)
       if (sst === undefined) return { bytes: 0, missingBytes: isAtHand(file) ? 0 : file.bytes };
       const [first, end] = blocksOf(sst, part);
       const onLoaded = (_: number, ordinal: number): unknown => {
-        tables.protect(file, ordinal);
+        tables.blocks.protect(file, ordinal);
         return pace.step();
       };
       const load = async (): Promise<number> =>
         claim(1) ? sst.loadBlocks(first, end, claim, signal, onLoaded) : 0;
       const bytes = await afterOthers(sst, keys, load, signal);
       await protect(part); // Readers may have loaded some.
-      const missing = isAtHand(file) ? 0 : tables.missingBlocks(file, first, end);
+      const missing = isAtHand(file) ? 0 : tables.blocks.missing(file, first, end);
       // As if all blocks were of one size.
       return { bytes, missingBytes: missing && Math.ceil((missing * file.bytes) / file.blocks) };
     },
@@ -169,12 +169,12 @@ function openingIfRoom(
 ): (file: FileEntry) => Promise<Sst | undefined> {
   const underWay = new Set<Promise<Sst>>();
   return async (file) => {
-    while (!tables.shedFor(file)) {
+    while (!tables.openings.shedFor(file)) {
       if (underWay.size === 0) return undefined;
       await Promise.allSettled(underWay);
     }
-    const opening: Promise<Sst> = tables.open(file, signal).finally(() => {
-      tables.protectFile(file);
+    const opening: Promise<Sst> = tables.openings.open(file, signal).finally(() => {
+      tables.openFiles.protect(file);
       underWay.delete(opening);
     });
     underWay.add(opening);

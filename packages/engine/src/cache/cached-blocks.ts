@@ -1,0 +1,118 @@
+/** The decoded blocks of all files of a store, by file and ordinal, in the shares of `cacheBytes` that known rows leave. */
+import { type BlockCache, type BlockCacheStats, blockCache, type MissCurve } from '@clortho/block-cache';
+import type { FileEntry } from '@clortho/manifest';
+import type { Block } from '@clortho/sst';
+import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balance.ts';
+import type { FileNumbers } from './file-numbers.ts';
+import { HashIndex } from './hash-index.ts';
+
+/** The part of the memory that readers may fill between two steps of a succession. */
+const TIGHT_FRACTION = 1 / 64;
+/** Blocks have neighbouring keys, of which a few are an even sample. */
+const SAMPLED_PER_SHARE = 16;
+
+/** See the module. */
+export class CachedBlocks implements Shareholder {
+  /** By the numbers of their files; readers of files fill it. */
+  readonly cache: BlockCache<Block>;
+  readonly curve: MissCurve;
+  /** Where rows lie in them. */
+  readonly index: HashIndex;
+  readonly #cacheBytes: number;
+  readonly #numbers: FileNumbers;
+
+  /** Begins with all shares but one. */
+  constructor(cacheBytes: number, numbers: FileNumbers) {
+    this.#cacheBytes = cacheBytes;
+    this.#numbers = numbers;
+    this.curve = curveOfShares(shareOf(cacheBytes), SAMPLED_PER_SHARE);
+    this.cache = blockCache<Block>({
+      bytesMax: this.#bytesOf(SHARES - 1),
+      weigh: (block) => block.weight,
+      curve: this.curve,
+    });
+    this.index = new HashIndex(this.cache);
+  }
+
+  /** The counters as of this call. */
+  get stats(): BlockCacheStats {
+    return this.cache.stats();
+  }
+
+  /** How many bytes fit without pushing out others. */
+  get room(): number {
+    const { bytesMax, bytes } = this.stats;
+    return bytesMax - bytes;
+  }
+
+  /** Whether less than a share fits. */
+  get isFull(): boolean {
+    return this.room < shareOf(this.#cacheBytes);
+  }
+
+  /** Whether the next few blocks would push out others, or the index. */
+  get isTight(): boolean {
+    return this.room - this.index.stats.bytes < TIGHT_FRACTION * this.#cacheBytes;
+  }
+
+  /** Returns how many bytes fit at the cost of the blocks on probation, all of which it looks at. */
+  roomByShedding(): number {
+    return this.room + this.cache.probationBytes();
+  }
+
+  /** Makes room for a block at the cost of those on probation. Tells whether there is. */
+  shed(weight: number): boolean {
+    return this.cache.shed(weight);
+  }
+
+  /** Takes so many shares. */
+  resize(shares: number): void {
+    this.cache.resize(this.#bytesOf(shares));
+  }
+
+  /** Tells whether a block of a file is cached, and outlasts those of a scan. */
+  isProtected({ id }: Pick<FileEntry, 'id'>, ordinal: number): boolean {
+    const number = this.#numbers.get(id);
+    return number !== undefined && this.cache.isProtected(number + ordinal);
+  }
+
+  /** Makes it so for those of the blocks `[first, end)` that are cached. */
+  protect({ id }: FileEntry, first: number, end: number = first + 1): void {
+    const number = this.#numbers.get(id);
+    if (number === undefined) return;
+    for (let ordinal = first; ordinal < end; ordinal += 1) this.cache.protect(number + ordinal);
+  }
+
+  /** Returns how many of the blocks `[first, end)` of a file are not cached. */
+  missing({ id }: FileEntry, first: number, end: number): number {
+    const number = this.#numbers.get(id);
+    if (number === undefined) return end - first;
+    let missing = 0;
+    for (let ordinal = first; ordinal < end; ordinal += 1)
+      if (!this.cache.has(number + ordinal)) missing += 1;
+    return missing;
+  }
+
+  /** Offers a block of a file to the index, if it is cached. */
+  offerToIndex({ id }: FileEntry, ordinal: number): void {
+    const number = this.#numbers.get(id);
+    const block = number === undefined ? undefined : this.cache.get(number + ordinal, true);
+    if (block !== undefined) this.index.offer(id, block);
+  }
+
+  /** Lets go of those of a file that has had this number. */
+  forget({ id, blocks }: FileEntry, number: number): void {
+    this.index.places.forget(id);
+    this.cache.deleteRange(number, number + blocks);
+  }
+
+  /** Lets go of all. */
+  clear(): void {
+    this.index.clear();
+    this.cache.clear();
+  }
+
+  #bytesOf(shares: number): number {
+    return Math.ceil((this.#cacheBytes / SHARES) * shares);
+  }
+}

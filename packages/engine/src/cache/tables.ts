@@ -1,0 +1,103 @@
+/**
+ * What a store has of its files in memory, and how they come and go.
+ *
+ *     files ──▶ openings ──▶ openFiles ──▶ blocks
+ *                  written ──┘
+ */
+import type { Clock } from '@clortho/base';
+import type { FileEntry } from '@clortho/manifest';
+import type { Sst } from '@clortho/sst';
+import { CachedBlocks } from './cached-blocks.ts';
+import { FileNumbers } from './file-numbers.ts';
+import { FileReaders } from './file-readers.ts';
+import { OpenFiles } from './open-files.ts';
+import { Openings } from './openings.ts';
+import { ReadAheadBudget } from './read-ahead-budget.ts';
+import { StandIns } from './stand-ins.ts';
+import type { StoredFiles } from './stored-files.ts';
+import type { TablesContext } from './table-parts.ts';
+import { WrittenFiles } from './written-files.ts';
+
+/** See the module. */
+export class Tables {
+  /** What long work on files takes turns by. */
+  readonly clock: Clock;
+  readonly files: StoredFiles;
+  readonly openings: Openings;
+  readonly written: WrittenFiles;
+  readonly openFiles: OpenFiles;
+  readonly blocks: CachedBlocks;
+  /** What scans hold beside the cache. */
+  readonly readAhead: ReadAheadBudget;
+  /** What answers for outputs of merges that are not decoded yet. */
+  readonly standIns: StandIns = new StandIns();
+  readonly #hasCache: boolean;
+  readonly #numbers = new FileNumbers();
+
+  /** Creates an empty set. */
+  constructor(context: TablesContext) {
+    const numbers = this.#numbers;
+    const blocks = new CachedBlocks(context.cacheBytes, numbers);
+    const openFiles = new OpenFiles(context.tableBytes, numbers);
+    const parts = { ...context, numbers, blocks, openFiles, readers: new FileReaders(context, blocks.cache) };
+    this.clock = context.clock;
+    this.files = context.files;
+    this.openings = new Openings(parts);
+    this.written = new WrittenFiles(parts);
+    this.openFiles = openFiles;
+    this.blocks = blocks;
+    this.readAhead = new ReadAheadBudget(blocks.stats.bytesMax);
+    this.#hasCache = context.cacheBytes > 0;
+  }
+
+  /** As {@link StoredFiles.mayReadEarly}, for a block that has to wait in the cache. */
+  get mayLoadEarly(): boolean {
+    return this.#hasCache && this.files.mayReadEarly;
+  }
+
+  /** Returns the file if it is open. */
+  get(file: Pick<FileEntry, 'id'>): Sst | undefined {
+    return this.openFiles.find(file)?.sst();
+  }
+
+  /** Tells whether the file was read since it is open: only then any of its blocks can be found in memory one by one. */
+  isRead(file: Pick<FileEntry, 'id'>): boolean {
+    return this.openFiles.find(file)?.isRead === true;
+  }
+
+  /** Tells whether all bytes of the file are in memory. */
+  isWhole(file: Pick<FileEntry, 'id'>): boolean {
+    return this.openFiles.find(file)?.isWhole === true;
+  }
+
+  /** Forgets files that no new view will ask for; again, if an old one has. Stand-ins stay in memory until they are released. */
+  forget(files: readonly FileEntry[]): void {
+    this.files.forget(files);
+    for (const file of files) {
+      const number = this.standIns.defers(file) ? undefined : this.#numbers.forget(file);
+      if (number === undefined) continue;
+      this.openings.forget(file.id);
+      this.openFiles.forget(number);
+      this.blocks.forget(file, number);
+    }
+  }
+
+  /**
+   * A read of an older view may open a file again that was forgotten. Forgets those that are not open any more, whenever the files that are
+   * known have doubled; `listed` returns the ids of the newest view.
+   */
+  forgetStrays(listed: () => ReadonlySet<string>): void {
+    if (!this.#numbers.isSweepDue) return;
+    const kept = listed();
+    for (const id of this.#numbers.sweep((id, number) => kept.has(id) || this.openFiles.cache.has(number))) {
+      this.openings.forget(id);
+      this.blocks.index.places.forget(id);
+    }
+  }
+
+  /** Lets go of all that is in memory; the disk keeps what it has. */
+  clear(): void {
+    this.blocks.clear();
+    this.openFiles.cache.clear();
+  }
+}
