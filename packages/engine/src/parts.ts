@@ -194,6 +194,7 @@ export class Parts {
       tables: this.tables,
       tuning: options.tuning ?? {},
       time: record.time,
+      isBehind: () => this.#pressure.stats.load > 0,
       onEvent: options.onEvent,
     });
     this.collector = new GarbageCollector({

@@ -244,6 +244,22 @@ describe('warming a store', () => {
     }
   });
 
+  it('on disk leaves a scan no request for that row either, where it begins a page', async () => {
+    const backends = newBackends();
+    // A block is larger than a page.
+    const options: OpenOptions = { ...quiet, ...backends, tuning: { threads: 0 } };
+    await using writer = await open('memory:', options);
+    await writer.write(Array.from({ length: 8 }, (_, row) => ({ ...put(row), value: noise(row, MIB / 2) })));
+    const objects = hookedObjects(backends.objects, () => undefined);
+    const diskCache = { directory: await temporaryDirectory() };
+    await using store = await open('memory:', { ...options, objects, diskCache });
+    const range = { gte: keyOf(2), lt: `${keyOf(3)}~` };
+    await store.warm(range);
+    const { gets } = (await store.stats()).objects;
+    expect(await rowsOf(store.scan(range))).toHaveLength(2);
+    expect((await store.stats()).objects.gets).toBe(gets);
+  });
+
   it.each(['memory', 'disk'])('in %s leaves a scan no request for range deletes elsewhere', async (where) => {
     const scene = await newScene(1);
     await using writer = await open('memory:', { ...quiet, ...scene });

@@ -166,11 +166,14 @@ describe('a page that a scan comes to', () => {
     }
   });
 
-  it('and that was pushed out before is taken in at once', () => {
-    const set = full();
-    const before = [...set.tags];
-    const { way } = takeWay(set, 5) as { way: number };
-    expect(takeWay(set, before[way] as number, [0, 10])).toBeDefined();
+  it('again and again, of a little more than fits, mostly stays', () => {
+    const set = pageSet(WAYS);
+    const counts = { written: 0 };
+    const pages = Array.from({ length: 1.125 * WAYS }, (_, page) => page + 1);
+    for (let scan = 0; scan < 30; scan += 1) {
+      const hits = pages.filter((tag) => read(set, tag, true, counts)).length;
+      if (scan > 0) expect(hits).toBeGreaterThan(0.7 * pages.length);
+    }
   });
 });
 

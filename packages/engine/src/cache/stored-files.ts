@@ -71,6 +71,9 @@ export interface MergeRead {
   readonly isShared: boolean;
 }
 
+/** How much may wait to be written to the cache on disk. */
+export const DISK_QUEUE_BYTES: number = 64 * 1024 * 1024;
+
 /** Where the gets of merges wait: not behind those of readers, for writers wait for merges. */
 export const MERGE_LANE = 'merge';
 

@@ -19,6 +19,7 @@ import {
   intersectIntervals,
   isEmptyInterval,
   type KeyInterval,
+  keySuccessor,
   Pace,
   throwIfAborted,
 } from '@clortho/base';
@@ -99,7 +100,7 @@ function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): 
   const extentOf = async ({ file, keys }: Part): Promise<Extent> => {
     if (isEmptyInterval(keys)) return { offset: file.bytes - file.tailBytes, bytes: file.tailBytes };
     return file.bytes > WHOLE_BYTES_MAX && !isInside(file, keys)
-      ? (await tables.openings.openAside(file, signal)).extentOf(keys.start, keys.end)
+      ? scannedExtentOf(await tables.openings.openAside(file, signal), { file, keys })
       : { offset: 0, bytes: file.bytes };
   };
   return {
@@ -111,14 +112,14 @@ function disk({ tables, files }: WarmContext, signal: AbortSignal | undefined): 
       await files.protect(part.file, extent, signal);
     },
     async bring(part) {
-      const { file, keys } = part;
+      const { file } = part;
       const extent = await extentOf(part);
       const claimed = Math.min(extent.bytes, room, files.diskRoom);
       room -= claimed;
       const bytes = claimed > 0 ? await files.warm(file, { ...extent, bytes: claimed }, signal) : 0;
       const sst = await open(file);
       // Of a file that was to come whole, the range may need a part only.
-      const needed = sst?.extentOf(keys.start, keys.end) ?? extent;
+      const needed = sst === undefined ? extent : scannedExtentOf(sst, part);
       return { bytes, missingBytes: await files.missing(file, needed, signal) };
     },
   };
@@ -187,6 +188,13 @@ function blocksOf(sst: Sst, { file, keys }: Part): readonly [number, number] {
   if (isEmptyInterval(keys)) return [0, 0];
   const [first, end] = sst.blocksWithin(keys.start, keys.end);
   return [first, Math.min(file.blocks, end + 1)];
+}
+
+/** Returns where those lie. */
+function scannedExtentOf(sst: Sst, part: Part): Extent {
+  const [first, end] = blocksOf(sst, part);
+  if (first >= end) return { offset: 0, bytes: 0 };
+  return sst.extentOf(part.keys.start, keySuccessor(sst.firstKeyOf(end - 1)));
 }
 
 async function warmFiles(

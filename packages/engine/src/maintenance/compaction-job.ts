@@ -51,6 +51,7 @@ import { LOST } from '../view/races.ts';
 import { stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { ByteRate } from './byte-rate.ts';
+import { DiskWaits } from './disk-waits.ts';
 import { JobOutputs } from './job-outputs.ts';
 import { localOutputBytes } from './output-bytes.ts';
 
@@ -66,6 +67,8 @@ export interface JobContext {
   readonly run: MergeRunner;
   readonly rate: ByteRate;
   readonly tuning: Tuning;
+  /** Tells whether commits wait for compaction. */
+  isBehind(): boolean;
 }
 
 /** What a job came to; `undefined` where another process was faster. */
@@ -80,7 +83,7 @@ export interface JobResult {
   readonly rowsWritten: number;
 }
 
-/** A merge of runs in the head and no more than this does not wait for its share of the rate: commits wait for it. */
+/** A merge of runs in the head and no more than this waits neither for its share of the rate nor for the disk: commits wait for it. */
 const URGENT_BYTES_MAX = 1024 * 1024;
 
 /**
@@ -105,6 +108,11 @@ export async function runMerge(
   const kept: FileEntry[] = [];
   let committed: readonly FileEntry[] = [];
   const succession = new Succession(context.tables, manifest.clock, inputsOf(plan));
+  const disk = new DiskWaits({
+    clock: manifest.clock,
+    files: context.tables.files,
+    isBehind: context.isBehind,
+  });
   const isUrgent =
     plan.inputs.some(({ content }) => content !== undefined) && bytesOf(plan.inputs) <= URGENT_BYTES_MAX;
   const spend = async (bytes: number, until: AbortSignal): Promise<unknown> =>
@@ -157,7 +165,8 @@ export async function runMerge(
       headBytes -= content?.length ?? 0;
       const bytes = content ?? whole;
       const entry = await outputs.add(bytes, (id) => entryOf(output, family, id, content), signal);
-      const isKept = isWanted(tier) && context.tables.written.keep(entry, bytes, bytesOf(kept), plan.inputs);
+      const keep = (): boolean => context.tables.written.keep(entry, bytes, bytesOf(kept), plan.inputs);
+      const isKept = isWanted(tier) && (isUrgent ? keep() : await disk.whenRoom(bytes.length, signal, keep));
       if (isKept) kept.push(entry);
       const isHeld = tier !== 'history' && (await succession.add(entry, bytes));
       if (content !== undefined) return [whole];

@@ -55,6 +55,8 @@ export interface JobsContext {
   readonly heads: HeadRoom;
   readonly tuning: Tuning;
   readonly time: TimeMode;
+  /** Tells whether commits wait for compaction. */
+  isBehind(): boolean;
 }
 
 /** A job under way; `ended` never rejects. */
@@ -118,7 +120,7 @@ export class Jobs {
     const run: MergeRunner = (job, io, options) =>
       pool?.run(job, io, options) ?? executeMerge(job, io, { ...options, clock: this.#clock });
     const rate = new ByteRate(this.#clock, tuning.bytesPerSecond);
-    this.#job = { manifest, keeper, tables, heads, run, rate, tuning };
+    this.#job = { manifest, keeper, tables, heads, run, rate, tuning, isBehind: context.isBehind };
   }
 
   /** What those that have ended came to. */

@@ -1,6 +1,7 @@
 /** From the options of a store to the cache on disk that they ask for. */
 import type { Clock, Random } from '@clortho/base';
 import { type DiskCache, openDiskCache } from '@clortho/block-cache';
+import { DISK_QUEUE_BYTES } from '../cache/stored-files.ts';
 import type { OpenOptions } from '../options.ts';
 
 const BYTES_MAX = 10 * 1024 ** 3;
@@ -20,6 +21,7 @@ export async function openCacheOf(
   return openDiskCache({
     directory,
     bytesMax,
+    queueBytesMax: DISK_QUEUE_BYTES,
     slowMs,
     files,
     clock,
