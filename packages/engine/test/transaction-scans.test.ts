@@ -232,3 +232,18 @@ it('show none of many keys that were deleted one by one', async () => {
     expect(await rowsOf(transaction.scan())).toEqual([0, 199].map((at) => `${keyOf(at)}=stored`));
   });
 });
+
+it.each([3, 200_000])(
+  'a getMany of %i keys does not see what is written after the call either',
+  async (length) => {
+    await using store = await storeOf([]);
+    const keys = Array.from({ length }, (_, number) => keyOf(number));
+    const { value } = await store.transact(async (transaction) => {
+      transaction.put(keyOf(length - 2), 'before');
+      const values = transaction.getMany(keys);
+      for (const key of keys.slice(-2)) transaction.put(key, 'after');
+      return (await values).slice(-2).map(text);
+    });
+    expect(value).toEqual(['before', undefined]);
+  },
+);

@@ -41,6 +41,11 @@ export class FamilyWrites {
   #deleted = new Ordered<Range>();
   #writes = 0;
 
+  /** Whether no key was written, and no range deleted. */
+  get isEmpty(): boolean {
+    return this.#keys.isEmpty && this.#deleted.isEmpty;
+  }
+
   /** Returns what was written to an interval so far: later writes do not change that. */
   within(interval: KeyInterval): FamilyWrites {
     const [low, high] = textsOf(interval);
@@ -79,6 +84,7 @@ export class FamilyWrites {
 
   /** Returns what the writes make of a key. */
   effectOn(key: Uint8Array): Effect {
+    if (this.#writes === 0) return UNTOUCHED;
     const text = textOf(key);
     const written = this.#keys.floor(text);
     if (written?.text === text) return written.effect;

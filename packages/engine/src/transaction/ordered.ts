@@ -23,6 +23,11 @@ export class Ordered<T extends Entry> {
   /** The pages that are not shared. */
   readonly #own = new Set<T[]>();
 
+  /** Whether it has no entry. */
+  get isEmpty(): boolean {
+    return this.#pages.length === 0;
+  }
+
   /** Returns a copy of the entries in `[low, high)`, which shares the pages that lie within. */
   copy(low: string, high: string): Ordered<T> {
     const copy = new Ordered<T>();

@@ -67,7 +67,8 @@ export class RangeRead {
   /** The lowest timestamp of those rows. */
   oldest: number = NEVER;
   readonly #whole: KeyInterval;
-  #interval: KeyInterval;
+  /** `undefined` while it reaches to the last row, and nobody has asked. */
+  #interval: KeyInterval | undefined;
 
   /** Begins to read `whole`; nothing of it was read so far. */
   constructor(family: Family, whole: KeyInterval, reverse: boolean) {
@@ -79,6 +80,10 @@ export class RangeRead {
 
   /** What was read. */
   get interval(): KeyInterval {
+    const { start, end } = this.#whole;
+    this.#interval ??= this.reverse
+      ? { start: copyBytes(this.digest.lastKey), end }
+      : { start, end: keySuccessor(this.digest.lastKey) };
     return this.#interval;
   }
 
@@ -86,17 +91,15 @@ export class RangeRead {
   get rest(): KeyInterval {
     const { start, end } = this.#whole;
     return this.reverse
-      ? { start, end: this.#interval.start }
-      : { start: this.#interval.end as Uint8Array, end };
+      ? { start, end: this.interval.start }
+      : { start: this.interval.end as Uint8Array, end };
   }
 
   /** Notes the next row of the store. */
   row(key: Uint8Array, timestamp: number): void {
-    const { start, end } = this.#whole;
     this.digest.add(key, timestamp);
     this.oldest = Math.min(this.oldest, timestamp);
-    // The key is the caller's.
-    this.#interval = this.reverse ? { start: copyBytes(key), end } : { start, end: keySuccessor(key) };
+    this.#interval = undefined;
   }
 
   /** Notes that there is no further row. */

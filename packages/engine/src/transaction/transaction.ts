@@ -13,6 +13,7 @@ import {
   type KeyInterval,
   keySuccessor,
   Pace,
+  type Steps,
   throwIfAborted,
 } from '@clortho/base';
 import type { Bytes, CallOptions, KeyRange, Operation, OwnBytes, ScanRow } from '../api.ts';
@@ -58,6 +59,12 @@ export interface Attempt {
   readonly signal: AbortSignal | undefined;
 }
 
+interface ScanHow {
+  readonly reverse: boolean;
+  readonly limit: number;
+  readonly signal: AbortSignal | undefined;
+}
+
 /** The timestamp of a row that the transaction itself has written: it has none yet. */
 export const UNCOMMITTED: number = Number.POSITIVE_INFINITY;
 
@@ -68,6 +75,8 @@ export const UNCOMMITTED: number = Number.POSITIVE_INFINITY;
 const COVERED_ROWS_MIN = 32;
 /** So many rows beyond a limit are asked for where keys were written here: who takes row after row away meets the last one again. */
 const SPARE_ROWS = 3;
+/** Between so many keys of one call there may be a pause. */
+const KEYS_PER_STEP = 1000;
 
 /** Reads and writes that take effect together or not at all; see {@link Store.transact}. */
 export class Transaction {
@@ -116,10 +125,11 @@ export class Transaction {
     this.#check(options, 'transactionRead');
     const family = this.#familyOf(options.family);
     checkKeys(keys);
-    const own = [...new KeyList(keys)];
+    const list = new KeyList(keys);
     // What the transaction writes from here on is not seen, however long the reads take.
-    const effects = own.map((key) => this.#writes.effectOn(family, key));
-    const asked = own.filter((_, place) => !isDecisive(effects[place] as Effect));
+    const writes = this.#writes.of(family);
+    const seen = list.length < KEYS_PER_STEP ? writes : writes.within(keyIntervalOf({}));
+    const { own, effects, asked } = await new Pace(this.#clock, 1).run(sortOut(list, seen));
     const found = await this.#reader.manyIn(this.#view, family, asked, options.signal ?? this.#signal);
     const values: (OwnBytes | undefined)[] = [];
     let next = 0;
@@ -153,7 +163,10 @@ export class Transaction {
     checkOrder(options);
     const family = this.#familyOf(options.family);
     const interval = keyIntervalOf(ownedRange(options));
-    return this.#scan(family, interval, this.#writes.of(family).within(interval), options);
+    const own = this.#writes.of(family).within(interval);
+    const { reverse = false, limit = Number.POSITIVE_INFINITY, signal = this.#signal } = options;
+    const how = { reverse, limit, signal };
+    return own.isEmpty ? this.#scanStored(family, interval, how) : this.#scan(family, interval, own, how);
   }
 
   /** Puts a value when the transaction commits. Throws `CLORTHO_INVALID`. */
@@ -196,25 +209,43 @@ export class Transaction {
     this.#writes.add(operation);
   }
 
+  /** Where the transaction has written nothing, as mostly: every generator that a row passes costs it more than the scan. */
+  async *#scanStored(family: Family, interval: KeyInterval, how: ScanHow): AsyncGenerator<ScanRow> {
+    const { reverse, limit, signal } = how;
+    this.#check(how);
+    if (limit === 0) return;
+    const range = new RangeRead(family, interval, reverse);
+    this.#reads.addRange(range);
+    const options = { reverse, limit: Number.isFinite(limit) ? limit : undefined, signal };
+    for await (const row of this.#reader.rowsIn(this.#view, family, interval, options)) {
+      range.row(row.key, row.timestamp);
+      yield row;
+      this.#check(how);
+      if (range.digest.rows >= limit) return;
+    }
+    range.end();
+  }
+
   async *#scan(
     family: Family,
     interval: KeyInterval,
     own: FamilyWrites,
-    { reverse = false, limit = Number.POSITIVE_INFINITY, signal = this.#signal }: TransactionScanOptions,
+    how: ScanHow,
   ): AsyncGenerator<ScanRow> {
-    this.#check({ signal });
+    const { reverse, limit } = how;
+    this.#check(how);
     let left = limit;
     if (left === 0) return;
     let isFirst = true;
     let hasPassedAny = false;
-    for await (const row of this.#overlaid(family, interval, own, { reverse, limit, signal })) {
+    for await (const row of this.#overlaid(family, interval, own, how)) {
       hasPassedAny ||= row === undefined;
       if (row === undefined) continue;
       if (isFirst && hasPassedAny) this.#writes.of(family).noteEmpty(before(row.key, interval, reverse), own);
       isFirst = false;
       left -= 1;
       yield row;
-      this.#check({ signal });
+      this.#check(how);
       if (left <= 0) return;
     }
     if (isFirst && hasPassedAny) this.#writes.of(family).noteEmpty(interval, own);
@@ -228,7 +259,7 @@ export class Transaction {
     family: Family,
     interval: KeyInterval,
     own: FamilyWrites,
-    how: { readonly reverse: boolean; readonly limit: number; readonly signal: AbortSignal | undefined },
+    how: ScanHow,
   ): AsyncGenerator<ScanRow | undefined> {
     const { reverse, signal } = how;
     const keys = own.keys(reverse);
@@ -279,6 +310,23 @@ export class Transaction {
     if (call !== undefined) throwIfAborted(this.#signal);
     if (this.#ended) throw new ClorthoError('CLORTHO_CLOSED', 'the transaction has ended');
   }
+}
+
+/** Returns keys, what writes make of each, and those of them that the store is asked for. */
+function* sortOut(
+  keys: KeyList,
+  writes: FamilyWrites,
+): Steps<{ readonly own: Uint8Array[]; readonly effects: Effect[]; readonly asked: Uint8Array[] }> {
+  const own: Uint8Array[] = [];
+  const effects: Effect[] = [];
+  const asked: Uint8Array[] = [];
+  for (const key of keys) {
+    const effect = writes.effectOn(key);
+    effects.push(effect);
+    if (!isDecisive(effect)) asked.push(key);
+    if (own.push(key) % KEYS_PER_STEP === 0) yield;
+  }
+  return { own, effects, asked };
 }
 
 /** Returns the row of a key that the store does not have. */
