@@ -1,6 +1,6 @@
 /** Rows stay known beside what streams do: they expire, are read by transactions, and others commit and merge. */
 import { type Clock, ClorthoError, systemClock } from '@clortho/base';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { type FamilyOptions, type OpenOptions, open, type Store } from '../src/index.ts';
 import { text } from './support/answers.ts';
 import { type Gate, hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
@@ -88,6 +88,51 @@ describe('rows that expire', () => {
     expect((await store.transact((reads) => reads.get(KEY))).value).toBeUndefined();
     expect(text(await store.get(KEY, { asOf: timestamp }))).toBe('v');
     await store.write([{ type: 'put', key: KEY, value: 'again', ifAbsent: true }]);
+  });
+
+  it.each<FamilyOptions>([{ ttlMs: 1 }, { filter }])(
+    'are known to be gone, until they are written: %o',
+    async (family) => {
+      await using pair = await newPair(1, family);
+      const { store, other } = pair;
+      await store.put('other', '', { timestamp: 1001 });
+      for (const _ of [1, 2]) await store.get(KEY);
+      expect(await known(store, () => store.get(KEY))).toBeUndefined();
+      expect(text(await store.get(KEY, { asOf: 1000 }))).toBe('old');
+      await other.put(KEY, 'new', { timestamp: 1002 });
+      await pair.refresh();
+      expect(text(await store.get(KEY))).toBe('new');
+    },
+  );
+
+  it('by the clock are known to be gone from that moment on, and for no older view', async () => {
+    let now = systemClock.now();
+    await using store = await open('memory:', {
+      clock: { ...systemClock, now: () => now },
+      compaction: 'manual',
+      families: { default: { ttlMs: 1000 } },
+    });
+    await store.put(KEY, 'v');
+    now += 2e6;
+    for (const _ of [1, 2]) await store.get(KEY);
+    expect(await known(store, () => store.get(KEY))).toBeUndefined();
+    now -= 1.5e6;
+    expect(text(await store.get(KEY))).toBe('v');
+    await store.transact(async (reads) => {
+      await store.del(KEY);
+      now -= 0.1e6;
+      for (const _ of [1, 2, 3]) expect(await store.get(KEY)).toBeUndefined();
+      expect(text(await reads.get(KEY))).toBe('v');
+    });
+  });
+
+  it('are judged by their filter, and keys without any are not', async () => {
+    const keep = vi.fn(filter.keep);
+    await using pair = await newPair(1, { filter: { ...filter, keep } });
+    keep.mockClear();
+    for (const _ of [1, 2]) await pair.store.get('none');
+    expect(await known(pair.store, () => pair.store.get('none'))).toBeUndefined();
+    expect(keep).not.toHaveBeenCalled();
   });
 
   it('are not known to a handle that writes them without their filter', async () => {

@@ -64,7 +64,7 @@ export const CROWD_MUTANTS: readonly Mutant[] = [
     'timestamp === undefined && state.head.upper <= settled',
     'timestamp === undefined',
   ),
-  mutant('a row is known before it was written', KNOWN_ROWS, '|| asOf < rows.since', ''),
+  mutant('a row is known before it was written', KNOWN_ROWS, '(asOf < rows.since &&', '(false &&'),
   mutant(
     'the commits of others leave known rows as they are',
     LINEAGES,

@@ -10,6 +10,7 @@
  *
  * Invariants:
  * - What is known is what a lookup would find. A row says which version is the newest; whether that has expired is asked by each read.
+ *   That a key has no value holds from the moment on by which expiry was judged, which may lie after the time that it was read as of.
  *   Logs are left out: they drop rows by the file.
  * - A row that is {@link FOLLOWED} goes or is replaced when we are told of a commit on its key. Range deletes, which find no rows by
  *   their hashes, are asked for by each read.
@@ -126,6 +127,11 @@ export class KnownRows implements RowShareholder {
     return row;
   }
 
+  /** Tells whether there may be a row of the key with this hash, of whatever time. */
+  mayKnow({ low, high }: Hash64): boolean {
+    return this.#rows.mayHold(low | 0, high | 0);
+  }
+
   /** As {@link find}, for a lookup that has found nothing in the first files of delta: their filters may have been wrong, or not at hand. */
   recall(
     { family, files, time }: Read,
@@ -137,16 +143,18 @@ export class KnownRows implements RowShareholder {
   }
 
   /**
-   * Takes in that a lookup in the newest state found nothing, if that has happened before, lately: most keys that are not there are asked
-   * for once, and found out by a filter as fast as a row is written here. `hash` is that of the key.
+   * Takes in that a lookup found nothing, if that has happened before, lately: most keys that are not there are asked for once, and found out by
+   * a filter as fast as a row is written here. Of the past, only if it took `reads` of files. `hash` is that of the key.
    */
-  noteAbsent({ family, files, time }: Read, key: Uint8Array, { low, high }: Hash64): void {
-    // What has expired is still there as of the last commit.
-    if (isLog(family) || mayExpire(family) || !this.#isPresent(files, time.asOf)) return;
-    if (!this.#wasMissed(low, high)) return;
+  noteAbsent({ family, files, time }: Read, key: Uint8Array, { low, high }: Hash64, reads: number): void {
+    const isPresent = this.#isPresent(files, time.asOf);
+    if (isLog(family) || (!isPresent && reads === 0)) return;
+    if (!this.#wasMissed(low, isPresent ? high : ~high)) return;
     const space = family.record.number;
     const rows = this.#rows.homeOf(space, key, low, high);
-    rows.put(space, key, low, high, time.asOf, time.asOf, FOLLOWED, EMPTY_BYTES, 0, -1);
+    // What has expired is still there as of the last commit.
+    const since = mayExpire(family) ? time.expiryAt : time.asOf;
+    rows.put(space, key, low, high, since, time.asOf, isPresent ? FOLLOWED : PAST, EMPTY_BYTES, 0, -1);
   }
 
   /**
@@ -231,14 +239,13 @@ export class KnownRows implements RowShareholder {
   ): KnownRow | null | undefined {
     const space = family.record.number;
     const rows = this.#rows.find(space, key, hash.low | 0, hash.high | 0);
-    if (rows === undefined || asOf < rows.since) return undefined;
+    if (rows === undefined || (asOf < rows.since && !isGoneBy(rows, asOf, now))) return undefined;
     this.#credit.noteHit();
     const isLater = asOf > rows.until;
     if (isLater && !this.#isStillNewest(rows, files, key, hash, passed)) return undefined;
     this.#hits += 1;
     // It is not carried on: a newer version that has expired as well may be gone without a trace.
-    if (mayExpire(family) && hasExpired(family, key, rows.since, rows.bytes, rows, Math.max(asOf, now)))
-      return null;
+    if (mayExpire(family) && hasNoValue(family, key, rows, Math.max(asOf, now))) return null;
     if (isLater) rows.extend(asOf, rows.mark === PAST && !this.#isPresent(files, asOf) ? PAST : FOLLOWED);
     if (rows.valueEnd < rows.valueStart) return null;
     if (!this.curve.isPaused) this.#sampleHit(rows, files, hash.high ^ space, key);
@@ -286,6 +293,15 @@ export class KnownRows implements RowShareholder {
     this.#missed ??= new MissedKeys(this.#rows.count * this.#shareBytes);
     return this.#missed.knocks(low, high);
   }
+}
+
+/** Tells whether a row says that its key had no value by the clock, after the last commit then, and a read is no earlier in either. */
+function isGoneBy({ since, until }: RowCache, asOf: number, now: number): boolean {
+  return until <= asOf && since <= now;
+}
+
+function hasNoValue(family: Family, key: Uint8Array, rows: RowCache, expiryAt: number): boolean {
+  return rows.valueEnd < rows.valueStart || hasExpired(family, key, rows.since, rows.bytes, rows, expiryAt);
 }
 
 function isLog({ record }: Family): boolean {

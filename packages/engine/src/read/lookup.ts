@@ -12,7 +12,7 @@
  * - Operands are followed no further than to a range delete, once those are at hand: the first load below an operand brings them.
  * - No load begins with a block whose keys are all above the key.
  * - Nothing is loaded for a row that is known, once the files that are newer have been passed.
- * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most.
+ * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most. Far away, and where there is room, so are all that a `kv` family has.
  */
 import { allEnded, EMPTY_BYTES, equalSlices, type Hash64, hashBytes } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
@@ -63,6 +63,8 @@ export class LookupTarget {
   }
 }
 
+/** No more lie above Current while compaction keeps up. */
+const RUNS_AT_ONCE_MAX = 11;
 const NO_FILES: readonly FileEntry[] = [];
 /** Below an operand so many files are looked at early for each that was asked before. */
 const EARLY_PER_ASKED = 8;
@@ -219,7 +221,7 @@ export class Lookup {
     if (this.#recalled !== undefined) return this.#recalled ?? undefined;
     const target = this.#open();
     const resolved = this.#group.length === 0 ? undefined : this.#resolveVersions(target);
-    if (resolved === undefined) target.known?.noteAbsent(target, this.#key, this.#hash);
+    if (resolved === undefined) target.known?.noteAbsent(target, this.#key, this.#hash, this.#reads);
     else if (resolved !== BLOCKED)
       target.known?.note(target, this.#key, this.#hash, resolved, this.#cost(target));
     return resolved;
@@ -250,6 +252,7 @@ export class Lookup {
     if (this.#opening !== undefined) {
       const opening = this.#open().tables.openings.open(this.#opening, signal);
       this.#openAhead(signal);
+      this.#openAll(signal);
       this.#seekAhead(signal);
       this.#opened = await opening;
     } else if (this.#cursor !== undefined) {
@@ -317,6 +320,18 @@ export class Lookup {
       if (!this.#mayHold(file)) continue;
       tables.openings.openAhead(file, signal);
       left -= 1;
+    }
+  }
+
+  /** Has the few files that a `kv` family has for the key opened at once, as far as there is room: most keys are in the last, unless they are known. */
+  #openAll(signal: AbortSignal | undefined): void {
+    const { tables, family, files, known } = this.#open();
+    if (this.#tiersLeft < 2 || family.record.kind !== 'kv' || this.#opening?.content !== undefined) return;
+    if (this.#group.length > 0 || known?.mayKnow(this.#hash) === true) return;
+    const base = files.current[fencesOf(files.current).firstReaching(this.#key)];
+    for (const file of [...this.#tier.slice(this.#next, this.#next + RUNS_AT_ONCE_MAX), base]) {
+      if (file === undefined || !this.#mayHold(file) || !tables.files.mayReadEarly) continue;
+      if (tables.openings.hasRoomFor(file)) tables.openings.openAhead(file, signal);
     }
   }
 

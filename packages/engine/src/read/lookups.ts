@@ -3,13 +3,14 @@
  *
  * Keys are taken as they come: of many, most find their blocks in memory by then. Where blocks have to be loaded again instead, the keys that are left are sorted.
  *
- * Keys that come right behind two that wait for their block of Current are riders: they are not begun before that is there. Then memory answers most of them,
+ * Keys that come right behind two that wait for their block of Current, or of a log, are riders: they are not begun before that is there. Then memory answers most of them,
  * for a third of what a lookup costs that waits, and so a round can have many more.
  *
  * Invariants:
  * - A rider is looked up like any other key, only later; unless it has to wait for another file, its block is not loaded again, however small the cache is.
  */
 import { abortable, type Clock, Pace, throwIfAborted } from '@clortho/base';
+import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, sortKeysInSteps } from '@clortho/sst';
 import type { Lookup, LookupTarget } from './lookup.ts';
 import { byLoad, GETS_IN_FLIGHT_MAX, type Group, loadGroups, Running } from './lookup-groups.ts';
@@ -138,11 +139,11 @@ export class Lookups<T> {
 
   /** A rider that is in another file, as operands are, takes a round and a request more: far away, only where that saves many rounds. */
   #takesRiders({ lookup, target }: Running): boolean {
-    const { tables, family } = target as LookupTarget;
+    const { tables, family, files } = target as LookupTarget;
     return (
       this.#riders < this.#ridersMax &&
-      lookup.file?.tier === 'current' &&
-      family.record.merge === undefined &&
+      (lookup.file?.tier === 'current' || family.record.kind === 'log') &&
+      (family.record.merge === undefined || !hasOperands(files.delta)) &&
       (tables.files.isLocal || this.#isDense)
     );
   }
@@ -249,4 +250,12 @@ export class Lookups<T> {
     this.#values[running.place] = value;
     this.#spare.push(running);
   }
+}
+
+const haveOperands = new WeakMap<readonly FileEntry[], boolean>();
+
+function hasOperands(delta: readonly FileEntry[]): boolean {
+  const has = haveOperands.get(delta) ?? delta.some(({ merges }) => merges > 0);
+  haveOperands.set(delta, has);
+  return has;
 }

@@ -152,7 +152,7 @@ export class PointReads {
     const isPlain = target.time.latest && target.family.record.kind === 'kv';
     const value = isPlain ? this.#searchPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;
     if (value === NOT_RESIDENT) return this.#searchVersions(target, key, hash, writtenUpTo, reach);
-    if (value === undefined) known.noteAbsent(target, key, hash);
+    if (value === undefined) known.noteAbsent(target, key, hash, 0);
     else turns.noteValue(value.length);
     return value;
   }

@@ -1,7 +1,7 @@
 /** Calls with thousands of keys, hundreds of them to a block. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type OpenOptions, type Operation, open } from '../../src/index.ts';
+import { type FamilyOptions, type OpenOptions, type Operation, open } from '../../src/index.ts';
 import { text } from '../support/answers.ts';
 import { type Backends, hookedObjects, newBackends } from '../support/backends.ts';
 import { inRounds, sumOf } from '../support/rounds.ts';
@@ -33,6 +33,25 @@ it.each([0, 2 ** 26])(
     // A thousand keys at a time would take 60.
     expect(asked.gets).toBeLessThan(25);
     expect(blockCache.loads).toBeLessThan((shards[0]?.families[0]?.entries[0]?.blocks as number) + 10);
+  },
+);
+
+it.each<FamilyOptions>([{ merge: 'append' }, { kind: 'log' }])(
+  'take as few in a family of %o',
+  async (family) => {
+    const keys = keysOf(60_000);
+    const backends = newBackends();
+    const options = { ...quiet, ...backends, families: { default: family } };
+    await using writer = await open('memory:', options);
+    await writer.write(keys.map(putOf));
+    await writer.compact();
+    await using store = await open('memory:', {
+      ...options,
+      objects: hookedObjects(backends.objects, () => undefined),
+    });
+    const before = (await store.stats()).objects.gets;
+    expect((await store.getMany(keys)).map(text)).toEqual(keys);
+    expect((await store.stats()).objects.gets - before).toBeLessThan(25);
   },
 );
 

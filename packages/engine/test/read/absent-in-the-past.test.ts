@@ -1,0 +1,54 @@
+/** Keys that had no value at a time, and have one now. */
+import { expect, it } from 'vitest';
+import { type OpenOptions, open } from '../../src/index.ts';
+import { text } from '../support/answers.ts';
+import { hookedObjects, newBackends } from '../support/backends.ts';
+import { noise } from '../support/noise.ts';
+
+const keyOf = (row: number): string => `row/${10_000 + row}`;
+/** Each in a block of its own, of which the cache holds half. */
+const KEYS = Array.from({ length: 100 }, (_, at) => keyOf(40 * at));
+
+async function newReader() {
+  const backends = newBackends();
+  const options: OpenOptions = {
+    ...backends,
+    time: 'external',
+    compaction: 'manual',
+    tuning: { threads: 0 },
+  };
+  await using writer = await open('memory:', options);
+  const rows = Array.from({ length: 4000 }, (_, row) => ({ key: keyOf(row), value: noise(row, 1000) }));
+  await writer.write(
+    rows.map((row, at) => (at % 40 === 0 ? { type: 'del', key: row.key } : { type: 'put', ...row })),
+    { timestamp: 2 },
+  );
+  const objects = hookedObjects(backends.objects, () => undefined);
+  const store = await open('memory:', { ...options, objects, cacheBytes: 2 ** 20 });
+  await store.write(
+    KEYS.map((key) => ({ type: 'put', key, value: 'new' })),
+    { timestamp: 3 },
+  );
+  return store;
+}
+
+it('take no request once they were asked for again and again', async () => {
+  await using store = await newReader();
+  const pass = async (): Promise<number> => {
+    const before = (await store.stats()).objects.gets;
+    for (const key of KEYS) expect(await store.get(key, { asOf: 2 })).toBeUndefined();
+    return (await store.stats()).objects.gets - before;
+  };
+  for (const _ of [1, 2, 3, 4]) await pass();
+  expect(await pass()).toBe(0);
+  for (const key of KEYS) expect(text(await store.get(key))).toBe('new');
+});
+
+it('leave the present known where it took no read to find that out', async () => {
+  await using store = await newReader();
+  await store.get(keyOf(0));
+  for (const _ of [1, 2, 3]) expect(await store.get(keyOf(0), { asOf: 1 })).toBeUndefined();
+  const { hits } = (await store.stats()).rowCache;
+  await store.get(keyOf(0));
+  expect((await store.stats()).rowCache.hits).toBe(hits + 1);
+});
