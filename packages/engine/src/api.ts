@@ -145,7 +145,12 @@ export interface ChunkOptions {
 /** Options of {@link Store.warm}. */
 export interface WarmOptions extends KeyRange, CallOptions {
   readonly family?: string | undefined;
-  /** Called after every file. */
+  /**
+   * Goes on with the files that later commits and merges bring, of whichever process, until `signal` aborts or the store is closed. For a range that fits,
+   * and once for each: every call follows on its own.
+   */
+  readonly follow?: boolean | undefined;
+  /** Called after every file, until the call has resolved. */
   readonly onProgress?: ((progress: WarmProgress) => void) | undefined;
 }
 

@@ -292,6 +292,11 @@ export class Parts {
     }
   }
 
+  /** Runs work that nobody waits for until `signal` aborts, or the store is closed. */
+  inBackground(signal: AbortSignal | undefined, work: (signal: AbortSignal) => Promise<unknown>): void {
+    BACKGROUND.runInAsyncScope(() => void this.untilClosed(signal, work).catch(ignoreExpected));
+  }
+
   /** Runs a change that its caller, or closing the store, can give up until it calls `send`. From then on, closing waits for it. */
   async change<T>(
     signal: AbortSignal | undefined,

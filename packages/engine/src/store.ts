@@ -30,7 +30,7 @@ import type {
   WriteResult,
 } from './api.ts';
 import { StoredFiles } from './cache/stored-files.ts';
-import { warmRange } from './cache/warm-range.ts';
+import { followerOf, warmRange } from './cache/warm-range.ts';
 import { closedError } from './closed-error.ts';
 import { conditionOf, readEarly } from './commit/condition.ts';
 import type { CommitRequest } from './commit/pending.ts';
@@ -39,7 +39,7 @@ import { parseBatch } from './input/batch.ts';
 import { BatchMemory } from './input/batch-memory.ts';
 import { owned, ownedKeyBytes } from './input/bytes.ts';
 import { checkFunction, checkListener, checkNames } from './input/known-options.ts';
-import { keyIntervalOf, ownedHistory, ownedRange, ownedScan } from './input/range.ts';
+import { checkFlag, keyIntervalOf, ownedHistory, ownedRange, ownedScan } from './input/range.ts';
 import { commitTimestampOf, ownedTime } from './input/time.ts';
 import { type GcResult } from './maintenance/collect-garbage.ts';
 import { type CompactResult } from './maintenance/compactor.ts';
@@ -195,7 +195,7 @@ export class Store {
    * Brings near what reads of a range will want: the indexes and filters of the files that hold its newest rows, and their
    * bytes to the cache on disk; without one, their blocks into memory. Stops short of pushing out anything else, but for
    * blocks that were hardly used, and pages on disk that this process has neither written nor asked for in ten minutes.
-   * History stays where it is.
+   * History stays where it is. With `follow`, it goes on in the background once it has resolved.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID`, `CLORTHO_CORRUPT`, `CLORTHO_UNAVAILABLE`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
    */
@@ -203,14 +203,17 @@ export class Store {
     this.#check();
     checkNames(options, 'warm');
     checkListener(options.onProgress, 'onProgress');
-    const family = this.#opened.catalog.byName(options.family);
-    const { source, clock, time, turns } = this.#parts.readerContext;
-    const context = { source, clock, time, turns, tables: this.#parts.tables, files: this.#parts.files };
-    const interval = keyIntervalOf(ownedRange(options));
-    const { onProgress } = options;
-    return this.#parts.untilClosed(options.signal, (signal) =>
-      abortable(warmRange(context, family, interval, { signal, onProgress }), signal),
+    checkFlag(options.follow, 'follow');
+    const { catalog, keeper } = this.#opened;
+    const parts = this.#parts;
+    const range = { family: catalog.byName(options.family), interval: keyIntervalOf(ownedRange(options)) };
+    const { signal, onProgress } = options;
+    const follow = options.follow === true ? followerOf(parts.readerContext, keeper, range) : undefined;
+    const result = await parts.untilClosed(signal, (either) =>
+      abortable(warmRange(parts.readerContext, range, { signal: either, onProgress }), either),
     );
+    if (follow !== undefined) parts.inBackground(signal, follow);
+    return result;
   }
 
   /** Yields the versions of a key, newest first, merges resolved. */

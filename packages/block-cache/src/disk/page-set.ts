@@ -15,7 +15,7 @@
  *
  * A page that was read for the last time goes before the hand moves: what a merge writes takes the place of what it has read, not of itself.
  *
- * Warming takes free ways, and then those whose pages this process has not written or asked for in ten minutes, the longest idle first.
+ * Warming takes free ways, and then those whose pages this process has not written or asked for in ten minutes, or has read for the last time, the longest idle first.
  *
  * The tag of a new page chooses among ways that are as good, and where the hand begins. Processes take no locks: from way 0 on, they would choose the same ones in step.
  *
@@ -115,7 +115,9 @@ export function countUse(set: PageSet, way: number): void {
 /** Has the page with this tag go first, if it is there, until it is wanted again. */
 export function spendPage(set: PageSet, tag: number): void {
   const way = set.tags.indexOf(tag);
-  if (way >= 0) set.spent[way] = tag;
+  if (way < 0) return;
+  set.spent[way] = tag;
+  set.wantedUntil[way] = 0;
 }
 
 /** Forgets that a way holds this tag, until the tags are read again. */

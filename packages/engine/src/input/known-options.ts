@@ -95,7 +95,7 @@ const KNOWN: Readonly<Record<OptionsKind, ReadonlySet<string>>> = {
   chunk: namesOf<ChunkOptions>({ reuse: true }),
   prune: namesOf<Prune>({ mayMatch: true, where: true, onEnd: true }),
   history: namesOf<HistoryOptions>({ family: true, from: true, to: true, atLeast: true, signal: true }),
-  warm: namesOf<WarmOptions>({ ...range, family: true, onProgress: true, signal: true }),
+  warm: namesOf<WarmOptions>({ ...range, family: true, follow: true, onProgress: true, signal: true }),
   call: namesOf<CallOptions>({ signal: true }),
   stats: namesOf<StatsOptions>({ listPins: true }),
   verify: namesOf<VerifyOptions>({ onProgress: true, signal: true }),

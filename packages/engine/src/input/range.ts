@@ -128,7 +128,8 @@ function ownedPrune(prune: Prune): Prune {
   };
 }
 
-function checkFlag(flag: boolean | undefined, name: string): void {
+/** Throws `CLORTHO_INVALID` if a flag is given and is no boolean. */
+export function checkFlag(flag: boolean | undefined, name: string): void {
   if (flag !== undefined && typeof flag !== 'boolean')
     throw new ClorthoError('CLORTHO_INVALID', `${name} is true or false: ${name}=${String(flag)}`);
 }

@@ -10,7 +10,7 @@
  * - A map is the newest as long as no head that it names is sealed: the swap that moves the map seals what it
  *   replaces. So the map is read only then, and a cut of open heads proves it right.
  */
-import { ClorthoError, isClorthoError, type Limiter, limiter } from '@clortho/base';
+import { abortable, ClorthoError, isClorthoError, type Limiter, limiter } from '@clortho/base';
 import {
   decodeShardMap,
   headKey,
@@ -112,6 +112,21 @@ export class ViewKeeper {
   onChange(listener: ViewListener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  /**
+   * Resolves to the view once it is another one.
+   *
+   * @throws {ClorthoError} `CLORTHO_ABORTED`.
+   */
+  async viewOtherThan(view: StoreView, signal: AbortSignal): Promise<StoreView> {
+    if (this.#view !== view) return this.#view;
+    let stop = (): void => undefined;
+    const changed = new Promise<void>((resolve) => {
+      stop = this.onChange(() => resolve());
+    });
+    await abortable(changed, signal).finally(stop);
+    return this.#view;
   }
 
   /** Runs a change of `shards` when no other one of this process is under way there. It must not wait for another change. */

@@ -1,0 +1,138 @@
+/** `warm({ follow: true })`: a handle stays warm beside another one that writes and merges. */
+import { ClorthoError, systemClock } from '@clortho/base';
+import { expect, it, onTestFinished } from 'vitest';
+import { type OpenOptions, open } from '../src/index.ts';
+import { codeOf, rowsOf } from './support/answers.ts';
+import { hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { noise } from './support/noise.ts';
+import { temporaryDirectory } from './support/temporary-directory.ts';
+
+const MIB = 1024 * 1024;
+const ROWS = 3000;
+/** Some rests of a follower. */
+const QUIET_MS = 400;
+
+const keyOf = (row: number): string => `key/${10_000 + row}`;
+
+async function newScene(own: OpenOptions = {}) {
+  const backends = newBackends();
+  const options: OpenOptions = {
+    ...backends,
+    compaction: 'manual',
+    refreshMs: 1e9,
+    families: { other: {} },
+    tuning: { threads: 0, fileBytes: MIB, headFileBytes: 0 },
+  };
+  const writer = await open('memory:', options);
+  const write = (step: number, family?: string) =>
+    writer.write(
+      Array.from({ length: ROWS / step }, (_, row) => ({
+        type: 'put',
+        key: keyOf(row * step),
+        value: noise(row + step, 1000),
+        family,
+      })),
+    );
+  await write(1);
+  await writer.compact();
+  const far = { gets: 0, lastMs: 0, onGet: (): unknown => undefined };
+  const objects = hookedObjects(backends.objects, (call, key) => {
+    if (call !== 'get' || !key.startsWith('sst/')) return undefined;
+    far.gets += 1;
+    far.lastMs = systemClock.monotonic();
+    return far.onGet();
+  });
+  const store = await open('memory:', { ...options, objects, readOnly: true, ...own });
+  onTestFinished(() => store.close().then(() => writer.close()));
+  /** Refreshes, and returns how many requests the handle makes by itself; at least one, if it `isDue`. */
+  const catchUp = async (isDue = true): Promise<number> => {
+    const before = far.gets;
+    far.lastMs = systemClock.monotonic();
+    await store.get('', { atLeast: 'latest' });
+    const isDone = () => (!isDue || far.gets > before) && systemClock.monotonic() - far.lastMs > QUIET_MS;
+    await expect.poll(isDone, { timeout: 20_000 }).toBe(true);
+    return far.gets - before;
+  };
+  const getsOfScan = async (): Promise<number> => {
+    const before = far.gets;
+    expect(await rowsOf(store.scan())).toHaveLength(ROWS);
+    return far.gets - before;
+  };
+  return { writer, write, store, far, catchUp, getsOfScan };
+}
+
+it.each(['memory', 'disk'])('in %s, where the store fits only once, reads ask for nothing', async (where) => {
+  const diskCache = { directory: await temporaryDirectory(), bytesMax: 5.5 * MIB };
+  const scene = await newScene(where === 'disk' ? { diskCache, cacheBytes: 0 } : { cacheBytes: 5 * MIB });
+  expect((await scene.store.warm({ follow: true })).missingBytes).toBe(0);
+  for (const step of [10, 20]) {
+    await scene.write(step);
+    await scene.catchUp();
+    expect(await scene.getsOfScan()).toBe(0);
+    await scene.writer.compact();
+    await scene.catchUp();
+    expect(await scene.getsOfScan()).toBe(0);
+  }
+});
+
+it('asks for nothing of other families and keys, and nothing again that found no room', async () => {
+  const { writer, write, store, catchUp } = await newScene({ cacheBytes: MIB });
+  expect((await store.warm({ lt: 'l', follow: true })).missingBytes).toBeGreaterThan(0);
+  await write(10, 'other');
+  await writer.put('m', 'm');
+  expect(await catchUp(false)).toBe(0);
+});
+
+it('ends with its signal, and is not begun without the option', async () => {
+  const { write, store, catchUp } = await newScene();
+  const stop = new AbortController();
+  await store.warm();
+  await store.warm({ follow: true, signal: stop.signal });
+  stop.abort();
+  await write(10);
+  expect(await catchUp(false)).toBe(0);
+  expect(await codeOf(() => store.warm({ follow: 'yes' as never }))).toBe('CLORTHO_INVALID');
+});
+
+it('takes in what came while the call was under way', async () => {
+  const { write, store, far, catchUp, getsOfScan } = await newScene();
+  const gate = newGate();
+  far.onGet = () => gate.wait();
+  const warming = store.warm({ follow: true });
+  await gate.reached;
+  await write(10);
+  await store.get('', { atLeast: 'latest' });
+  gate.open();
+  await warming;
+  await systemClock.sleep(QUIET_MS);
+  await catchUp(false);
+  expect(await getsOfScan()).toBe(0);
+});
+
+it('goes on after a file that failed, which it does not try again', async () => {
+  const { write, store, far, catchUp } = await newScene();
+  await store.warm({ follow: true });
+  far.onGet = () => Promise.reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'refused'));
+  await write(10);
+  expect(await catchUp()).toBe(1);
+  far.onGet = () => undefined;
+  await write(20);
+  expect(await catchUp()).toBe(2);
+});
+
+it('keeps no block of a file that was replaced while it was fetched', async () => {
+  const { writer, write, store, far, catchUp } = await newScene();
+  await store.warm({ follow: true });
+  const gate = newGate();
+  far.onGet = () => gate.wait();
+  await write(2);
+  await store.get('', { atLeast: 'latest' });
+  await gate.reached;
+  await writer.compact();
+  await store.get('', { atLeast: 'latest' });
+  gate.open();
+  await catchUp(false);
+  const { blockCache, shards } = await store.stats();
+  const live = shards[0]?.families[0]?.entries.filter(({ tier }) => tier !== 'history') ?? [];
+  expect(blockCache.entries).toBe(live.reduce((sum, { blocks }) => sum + blocks, 0));
+});
