@@ -29,8 +29,9 @@ import type {
   WriteOptions,
   WriteResult,
 } from './api.ts';
+import { RangeFollower } from './cache/range-follower.ts';
 import { StoredFiles } from './cache/stored-files.ts';
-import { followerOf, warmRange } from './cache/warm-range.ts';
+import { warmRange } from './cache/warm-range.ts';
 import { closedError } from './closed-error.ts';
 import { conditionOf, readEarly } from './commit/condition.ts';
 import type { CommitRequest } from './commit/pending.ts';
@@ -194,7 +195,7 @@ export class Store {
   /**
    * Brings near what reads of a range will want: the indexes and filters of the files that hold its newest rows, and their
    * bytes to the cache on disk; without one, their blocks into memory. Stops short of pushing out anything else, but for
-   * blocks that were hardly used, and pages on disk that this process has neither written nor asked for in ten minutes.
+   * blocks that were hardly used, and pages on disk of files that were replaced, or that this process has neither written nor asked for in ten minutes.
    * History stays where it is. With `follow`, it goes on in the background once it has resolved.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID`, `CLORTHO_CORRUPT`, `CLORTHO_UNAVAILABLE`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
@@ -208,11 +209,12 @@ export class Store {
     const parts = this.#parts;
     const range = { family: catalog.byName(options.family), interval: keyIntervalOf(ownedRange(options)) };
     const { signal, onProgress } = options;
-    const follow = options.follow === true ? followerOf(parts.readerContext, keeper, range) : undefined;
+    const follower =
+      options.follow === true ? new RangeFollower(parts.readerContext, keeper, range) : undefined;
     const result = await parts.untilClosed(signal, (either) =>
       abortable(warmRange(parts.readerContext, range, { signal: either, onProgress }), either),
     );
-    if (follow !== undefined) parts.inBackground(signal, follow);
+    if (follower !== undefined) parts.inBackground(signal, (either) => follower.run(either));
     return result;
   }
 

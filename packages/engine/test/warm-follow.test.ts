@@ -14,6 +14,13 @@ const QUIET_MS = 400;
 
 const keyOf = (row: number): string => `key/${10_000 + row}`;
 
+/** Returns the clock of the system, and what moves its monotonic time on by so many milliseconds. */
+function skippingClock() {
+  let skippedMs = 0;
+  const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + skippedMs };
+  return { clock, skip: (ms: number): void => void (skippedMs += ms) };
+}
+
 async function newScene(own: OpenOptions = {}) {
   const backends = newBackends();
   const options: OpenOptions = {
@@ -109,15 +116,50 @@ it('takes in what came while the call was under way', async () => {
   expect(await getsOfScan()).toBe(0);
 });
 
-it('goes on after a file that failed, which it does not try again', async () => {
-  const { write, store, far, catchUp } = await newScene();
+it('goes on after a file that failed, which it tries once more', async () => {
+  const { clock, skip } = skippingClock();
+  const { write, store, far, catchUp } = await newScene({ clock });
   await store.warm({ follow: true });
   far.onGet = () => Promise.reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'refused'));
   await write(10);
   expect(await catchUp()).toBe(1);
+  skip(6000);
+  expect(await catchUp()).toBe(1);
+  skip(6000);
   far.onGet = () => undefined;
   await write(20);
   expect(await catchUp()).toBe(2);
+});
+
+it('does not go on with files that were replaced before their turn', async () => {
+  const { writer, write, store, far, catchUp } = await newScene();
+  await store.warm({ follow: true });
+  const gate = newGate();
+  far.onGet = () => gate.wait();
+  for (let run = 0; run < 12; run += 1) await write(10);
+  await store.get('', { atLeast: 'latest' });
+  await gate.reached;
+  await writer.compact();
+  await store.get('', { atLeast: 'latest' });
+  gate.open();
+  await catchUp(false);
+  // Four were under way, and Current has three files.
+  expect((await store.stats()).openFiles.loads).toBeLessThanOrEqual(3 + 4 + 3);
+});
+
+it('does not take the room of its own files on disk, however long nobody has read them', async () => {
+  const { clock, skip } = skippingClock();
+  const diskCache = { directory: await temporaryDirectory(), bytesMax: 8 * MIB };
+  const { write, store, catchUp, getsOfScan } = await newScene({ clock, diskCache, cacheBytes: 0 });
+  await store.warm({ follow: true });
+  await write(1, 'other');
+  await catchUp(false);
+  skip(2000);
+  await store.warm({ family: 'other' });
+  skip(11 * 60_000);
+  await write(1);
+  await catchUp();
+  expect(await getsOfScan()).toBe(0);
 });
 
 it('keeps no block of a file that was replaced while it was fetched', async () => {

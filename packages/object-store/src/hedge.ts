@@ -8,8 +8,6 @@
  * The delay is a quantile of the latest durations of requests of about that size, so about `1 - quantile` of all requests are sent twice. When
  * everything gets slow at once a second request would only add to it: a budget keeps hedges to a tenth of the requests.
  *
- * Until there have been enough of its size, one of up to 2 MiB is held against small ones on a slow line. Until there have been enough of those, it is sent once.
- *
  * Source: J. Dean and L. A. Barroso, "The Tail at Scale", CACM 56 (2013).
  *
  * Invariants:
@@ -51,11 +49,6 @@ const DURATIONS_MAX = 256;
 const DURATIONS_MIN = 16;
 /** Requests up to this size take about as long as each other; larger ones are compared within a factor of four. */
 const SMALL_BYTES = 128 * 1024;
-/** So slow a line is taken to be while nothing is known of a size, up to this one. What has no known length is mostly small. */
-const GUESSED_BYTES_PER_MS = 2048;
-const GUESSED_BYTES_MAX = 2 * 1024 * 1024;
-/** A request that was sent before any duration was known asks once more, after so long: those that were sent with it may have ended. */
-const ASK_AGAIN_MS = 200;
 /** What a request adds to the budget, of which a hedge takes 1. */
 const BUDGET_PER_REQUEST = 0.1;
 const BUDGET_MAX = 10;
@@ -72,35 +65,10 @@ export function hedge(
   const bySize = new Map<number, Durations>();
   let budget = 0;
 
-  const usualMsOf = (bytes: number): number | undefined => {
-    const knownMs = bySize.get(sizeOf(bytes))?.quantile(quantile);
-    const guessed = Number.isFinite(bytes) ? bytes : SMALL_BYTES;
-    if (knownMs !== undefined || guessed > GUESSED_BYTES_MAX) return knownMs;
-    const smallMs = bySize.get(0)?.quantile(quantile);
-    return smallMs === undefined ? undefined : smallMs + guessed / GUESSED_BYTES_PER_MS;
-  };
-
-  /** Resolves when a request that was just sent has taken longer than most; to `false` if there is no telling. */
-  const overdue = async (bytes: number, signal: AbortSignal): Promise<boolean> => {
-    let usualMs = usualMsOf(bytes);
-    const waitedMs = usualMs === undefined ? Math.max(delayMsMin, ASK_AGAIN_MS) : 0;
-    if (waitedMs > 0) await clock.sleep(waitedMs, signal);
-    usualMs ??= usualMsOf(bytes);
-    if (usualMs === undefined) return false;
-    await clock.sleep(Math.max(0, Math.max(delayMsMin, slack * usualMs) - waitedMs), signal);
-    return true;
-  };
-
-  const note = (bytes: number, ms: number): void => {
-    const durations = bySize.get(sizeOf(bytes)) ?? new Durations();
-    bySize.set(sizeOf(bytes), durations);
-    durations.add(ms);
-  };
-
   /** `both` aborts with the signal of the caller, and once the request is `answered`. */
   const race = async <T>(
     send: HedgedSend<T>,
-    bytes: number,
+    durations: Durations,
     answered: AbortController,
     both: AbortSignal,
   ): Promise<T> => {
@@ -123,8 +91,10 @@ export function hedge(
     });
     try {
       await Promise.race([sent, first]);
-      const second = overdue(bytes, both).then((isOverdue) => {
-        if (!isOverdue || !mayHedge || budget < 1) return first;
+      const usualMs = durations.quantile(quantile);
+      if (usualMs === undefined) return await first;
+      const second = clock.sleep(Math.max(delayMsMin, slack * usualMs), both).then(() => {
+        if (!mayHedge || budget < 1) return first;
         mayHedge = false;
         budget -= 1;
         counters.hedges = (counters.hedges ?? 0) + 1;
@@ -143,20 +113,18 @@ export function hedge(
       throw error;
     } finally {
       answered.abort(ANSWERED);
-      if (sentMs !== undefined) note(bytes, clock.monotonic() - sentMs);
+      if (sentMs !== undefined) durations.add(clock.monotonic() - sentMs);
     }
   };
   return {
     run(signal, send, bytes = 0) {
+      const size = Math.ceil(Math.log2(Math.max(1, bytes / SMALL_BYTES)) / 2);
+      const durations = bySize.get(size) ?? new Durations();
+      bySize.set(size, durations);
       const answered = new AbortController();
-      return withEither(answered.signal, signal, (both) => race(send, bytes, answered, both));
+      return withEither(answered.signal, signal, (both) => race(send, durations, answered, both));
     },
   };
-}
-
-/** Returns the same for requests that are compared; 0 for small ones. */
-function sizeOf(bytes: number): number {
-  return Math.ceil(Math.log2(Math.max(1, bytes / SMALL_BYTES)) / 2);
 }
 
 /** The durations of the latest requests of one size. */

@@ -127,7 +127,7 @@ export interface DiskCache {
   put(object: CachedObject, offset: number, bytes: Uint8Array): Promise<number>;
   /**
    * Fetches what is missing of a range, a few pages at a time, and resolves once it is written, to the number of bytes
-   * that were. Pushes out no page that was written or asked for through this cache in the last ten minutes, unless it was spent, and asks for none that finds no room when
+   * that were. Pushes out no page that was written or asked for through this cache in the last ten minutes, unless its object was spent without a range, and asks for none that finds no room when
    * its turn comes: 2 MiB may compete for the last of it. A page whose tag a crash has left passes for cached until it is read.
    * Calls wait for each other where the queue would not hold what all of them fetch.
    *
@@ -320,10 +320,11 @@ function diskCache({
       }
       return missing;
     },
-    spend(object, { offset = 0, length = object.bytes - offset } = {}) {
+    spend(object, range) {
+      const { offset = 0, length = object.bytes - offset } = range ?? {};
       const keys = keysOf(object, offset, length);
       if (length === object.bytes) writer.forget(keys);
-      for (const key of keys) store.spend(key);
+      for (const key of keys) store.spend(key, range === undefined);
     },
     async delete(object, { offset = 0, length = object.bytes - offset } = {}) {
       const keys = keysOf(object, offset, length);

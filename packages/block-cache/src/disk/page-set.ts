@@ -4,18 +4,18 @@
  *     way      0    1    2    3    4    5          hand: passes pages that were used, taking a use away,
  *     tag    [ A  | B  | C  | .. | D  | E ]              and takes the first that was not (CLOCK, two bits)
  *     uses   [ 0  | 3  | 0  | .. | 1  | 0 ]
- *                   ^ hand                         ghosts: tags that were turned away lately
+ *                   ^ hand                         ghosts: tags that were turned away lately, or pushed out by a write
  *
  * A page that is read once never comes back, and writing it to disk costs the disk a page and the cache another one.
  * So a full set takes a page in only when it was missed before, within as many misses as the set has ways: a scan
  * passes by, and writes nothing. The page where one long read of a scan ends and the next one begins was missed once: a read that
  * goes on from the last one of the page, forwards or backwards, does not count, the first time.
  *
- * A page that was pushed out is a stranger like any other. Were it let in at once, a scan of a little more than fits would push out, each time, the page that it needs next.
+ * A page that a read has pushed out is a stranger like any other. Were it let in at once, a scan of a little more than fits would push out, each time, the page that it needs next.
  *
  * A page that was read for the last time goes before the hand moves: what a merge writes takes the place of what it has read, not of itself.
  *
- * Warming takes free ways, and then those whose pages this process has not written or asked for in ten minutes, or has read for the last time, the longest idle first.
+ * Warming takes free ways, and then those whose pages this process has not written or asked for in ten minutes, or whose object is gone, the longest idle first.
  *
  * The tag of a new page chooses among ways that are as good, and where the hand begins. Processes take no locks: from way 0 on, they would choose the same ones in step.
  *
@@ -57,7 +57,7 @@ export interface PageSet {
   changes: number;
   /** A ring of tags that were missed and are not here. */
   readonly ghosts: Uint32Array;
-  /** By ghost: where in the page the read began and ended that missed it; both 0 once the next read has gone on from there. */
+  /** By ghost: where in the page the read began and ended that missed it; both 0 if it was pushed out, and once the next read has gone on from there. */
   readonly missedFrom: Uint32Array;
   readonly missedTo: Uint32Array;
   /** None until a page has had to go. */
@@ -112,12 +112,12 @@ export function countUse(set: PageSet, way: number): void {
   if ((set.uses[way] as number) < USES_MAX) set.uses[way] = (set.uses[way] as number) + 1;
 }
 
-/** Has the page with this tag go first, if it is there, until it is wanted again. */
-export function spendPage(set: PageSet, tag: number): void {
+/** Has the page with this tag go first, if it is there, until it is wanted again. For warming too, if its object `isGone`. */
+export function spendPage(set: PageSet, tag: number, isGone = false): void {
   const way = set.tags.indexOf(tag);
   if (way < 0) return;
   set.spent[way] = tag;
-  set.wantedUntil[way] = 0;
+  if (isGone) set.wantedUntil[way] = 0;
 }
 
 /** Forgets that a way holds this tag, until the tags are read again. */
@@ -174,7 +174,9 @@ export function takeWay(set: PageSet, tag: number, missed?: Missed, mayGrow = tr
   const ghost = set.ghosts.indexOf(tag);
   if (ghost >= 0) set.ghosts[ghost] = 0;
   const victim = findVictim(set, tag);
-  return victim === undefined ? undefined : take(set, victim);
+  if (victim === undefined) return undefined;
+  if (missed === undefined) haunt(set, set.tags[victim] as number, NO_RANGE);
+  return take(set, victim);
 }
 
 /** Tells whether a page of which a range is missed is not taken in where no way is free. */

@@ -57,8 +57,8 @@ export interface PageStore {
   read(key: PageKey, range: PageRange, take: TakeBytes, signal?: AbortSignal): Promise<boolean>;
   /** As `read`, at once, where that takes no waiting. What is wrong with a slot is left for `read` to find. */
   peek(key: PageKey, range: PageRange, take: TakeBytes): boolean;
-  /** Has a page that is known to be there pushed out before others, unless it is read again. */
-  spend(key: PageKey): void;
+  /** Has a page that is known to be there pushed out before others, unless it is read again; by warming too, if its object `isGone`. */
+  spend(key: PageKey, isGone: boolean): void;
   /** Tells whether the page seems to be there. This is not asking for it. */
   has(key: PageKey, signal?: AbortSignal): Promise<boolean>;
   /** Tells whether the page seems not to be there, and could be without pushing one out that this process has written or asked for lately. This is asking for it. */
@@ -255,9 +255,9 @@ export function pageStore(
       giveMemory(memory);
       return isFound;
     },
-    spend(key) {
+    spend(key, isGone) {
       const set = known.get(setOf(key));
-      if (set !== undefined) spendPage(set, key.tag);
+      if (set !== undefined) spendPage(set, key.tag, isGone);
     },
     async has(key, signal) {
       const set = await refresh(setOf(key), signal);

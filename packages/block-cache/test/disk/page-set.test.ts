@@ -147,6 +147,15 @@ it.each([
   },
 );
 
+it('warming takes the way of a page that was spent only if its object is gone', () => {
+  const set = pageSet(1);
+  settleWay(set, takeWay(set, 1)?.way as number, 1);
+  spendPage(set, 1);
+  expect(takeWay(set, 2, 'nothing')).toBeUndefined();
+  spendPage(set, 1, true);
+  expect(takeWay(set, 2, 'nothing')).toBeDefined();
+});
+
 describe('a page that a scan comes to', () => {
   const full = (): PageSet => {
     const set = pageSet(4);
@@ -164,6 +173,13 @@ describe('a page that a scan comes to', () => {
       expect(takeWay(set, 9, [20, 50])).toBeUndefined();
       expect(takeWay(set, 9, third)).toBeDefined();
     }
+  });
+
+  it('and that a write has pushed out is taken in at once', () => {
+    const set = full();
+    const before = [...set.tags];
+    const { way } = takeWay(set, 5) as { way: number };
+    expect(takeWay(set, before[way] as number, [0, 10])).toBeDefined();
   });
 
   it('again and again, of a little more than fits, mostly stays', () => {

@@ -16,7 +16,7 @@ interface Forgotten {
 }
 
 /** More than two refreshes take by default. */
-const LINGER_MS = 2500;
+export const LINGER_MS = 2500;
 /** So many files are removed at a time: readers wait behind each. */
 const REMOVERS_MAX = 4;
 /** So many wait. */

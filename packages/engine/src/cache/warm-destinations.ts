@@ -29,11 +29,11 @@ export interface Part {
 }
 
 /** Where one call brings files. */
-export interface Destination {
+export interface Destination<P extends Part = Part> {
   /** How many bytes are sure to fit, about. */
   room(): number;
   protect(part: Part): Promise<void>;
-  bring(part: Part): Promise<Brought>;
+  bring(part: P): Promise<Brought>;
 }
 
 /** What bringing one part came to. */

@@ -1,5 +1,5 @@
 /**
- * Warming: what reads of a range will want is brought near before they ask; once, or again with every file that comes.
+ * Warming: what reads of a range will want is brought near before they ask.
  *
  *     files of the range ──▶ tails into memory ──▶ a disk cache that takes pages?  the bytes of the range to disk
  *                                                  else                            its blocks into memory
@@ -7,7 +7,6 @@
  * Invariants:
  * - What is there of the range is protected first, so that it does not make room for the rest.
  * - Files that vanish meanwhile are looked up again in a newer view, like those of a read. Nothing stays of those that were replaced meanwhile.
- * - Who follows a range tries each file once, and asks for nothing while the view stands still.
  */
 import {
   abortable,
@@ -18,7 +17,7 @@ import {
   type KeyInterval,
   throwIfAborted,
 } from '@clortho/base';
-import { NO_FILES } from '@clortho/manifest';
+import { type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
 import type { WarmOptions, WarmResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import { overlapping } from '../overlapping.ts';
@@ -28,15 +27,7 @@ import type { ReaderContext } from '../read/reader.ts';
 import { latestTime, nowOf } from '../read/time-of-read.ts';
 import { viewAfter } from '../view/restarts.ts';
 import { type StoreView, shardInterval } from '../view/store-view.ts';
-import type { ViewKeeper } from '../view/view-keeper.ts';
-import {
-  type Brought,
-  type Destination,
-  isAtHand,
-  type Part,
-  toDisk,
-  toMemory,
-} from './warm-destinations.ts';
+import { type Brought, type Destination, type Part, toDisk, toMemory } from './warm-destinations.ts';
 
 /** What warming needs. */
 export type WarmContext = Pick<ReaderContext, 'source' | 'tables' | 'clock' | 'time' | 'turns'>;
@@ -47,14 +38,21 @@ export interface WarmRange {
   readonly interval: KeyInterval;
 }
 
+/** How parts are brought. */
+interface Bringing<P extends Part> {
+  readonly destination: Destination<P>;
+  /** What is there of these is not to make room. */
+  readonly kept: readonly Part[];
+  readonly signal: AbortSignal | undefined;
+  readonly onBrought: (part: P, brought: Brought) => void;
+}
+
 /** How many files are read at the same time, each a stretch at a time. */
 const FILES_AT_ONCE = 4;
 /** Of small ones, which take as long as a request does, up to so many: those under way when the room is used up are fetched in vain, and may have so much of it. */
 const SMALL_FILES_AT_ONCE = 32;
 const IN_VAIN_FRACTION = 1 / 8;
 const SMALL_BYTES_MAX = 256 * 1024;
-/** Who follows a range looks at all its files, and rests so long before the next look: commits may come by the thousand. */
-const FOLLOW_REST_MS = 100;
 const NO_KEYS: KeyInterval = { start: EMPTY_BYTES, end: EMPTY_BYTES };
 
 /** Warms the files of the newest state that hold keys of the range. */
@@ -73,31 +71,6 @@ export async function warmRange(
   return warmFiles(context, toMemory(tables, options.signal), range, options);
 }
 
-/** Returns what warms the files of a range that come from now on, until its signal aborts: then it throws `CLORTHO_ABORTED`. */
-export function followerOf(
-  context: WarmContext,
-  keeper: Pick<ViewKeeper, 'view' | 'viewOtherThan'>,
-  range: WarmRange,
-): (signal: AbortSignal) => Promise<never> {
-  const { tables, clock } = context;
-  // What is in memory as a whole has its turn when it has left.
-  const awayIn = (view: StoreView): Part[] =>
-    partsOf(context, view, range).filter(({ file }) => !isAtHand(tables, file));
-  let tried = idsOf(awayIn(keeper.view));
-  return async (signal) => {
-    for (let view = keeper.view; ; view = await keeper.viewOtherThan(view, signal)) {
-      const parts = awayIn(view);
-      const fresh = parts.filter(({ file }) => !tried.has(file.id));
-      tried = idsOf(parts);
-      if (fresh.length > 0) {
-        const destination = tables.files.diskRoom > 0 ? toDisk(tables, signal) : toMemory(tables, signal);
-        await bringAll(context, view, fresh, passingOverFailures(destination), signal);
-      }
-      await clock.sleep(FOLLOW_REST_MS, signal, { background: true });
-    }
-  };
-}
-
 async function warmFiles(
   context: WarmContext,
   destination: Destination,
@@ -110,13 +83,14 @@ async function warmFiles(
   for (const restarts: string[] = []; ; ) {
     const left = partsOf(context, view, range).filter(({ file }) => !done.has(file.id));
     const filesTotal = done.size + left.length;
+    const onBrought = ({ file }: Part, brought: Brought): void => {
+      sums.bytes += brought.bytes;
+      sums.missingBytes += brought.missingBytes;
+      done.add(file.id);
+      onProgress?.({ files: done.size, filesTotal, ...sums });
+    };
     try {
-      await bringAll(context, view, left, destination, signal, ({ file }, brought) => {
-        sums.bytes += brought.bytes;
-        sums.missingBytes += brought.missingBytes;
-        done.add(file.id);
-        onProgress?.({ files: done.size, filesTotal, ...sums });
-      });
+      await bringAll(context, view, left, { destination, kept: left, signal, onBrought });
       return { files: done.size, ...sums };
     } catch (error) {
       view = await viewAfter(context.source, error, view, restarts, signal);
@@ -125,26 +99,24 @@ async function warmFiles(
 }
 
 /** Brings parts of the files of a view, the small ones first. */
-async function bringAll(
+export async function bringAll<P extends Part>(
   { source }: WarmContext,
   view: StoreView,
-  parts: readonly Part[],
-  destination: Destination,
-  signal: AbortSignal | undefined,
-  onBrought?: (part: Part, brought: Brought) => void,
+  parts: readonly P[],
+  { destination, kept, signal, onBrought }: Bringing<P>,
 ): Promise<void> {
-  const bring = (some: readonly Part[], atOnce: number): Promise<void> =>
+  const bring = (some: readonly P[], atOnce: number): Promise<void> =>
     overlapping(some.length, atOnce, async (index) => {
-      const part = some[index] as Part;
+      const part = some[index] as P;
       throwIfAborted(signal);
       const brought = await destination.bring(part);
       throwIfAborted(signal);
-      onBrought?.(part, brought);
+      onBrought(part, brought);
     });
   const fitting = Math.floor((IN_VAIN_FRACTION * destination.room()) / SMALL_BYTES_MAX);
   source.scanned?.enter(view);
   try {
-    await overlapping(parts.length, FILES_AT_ONCE, (index) => destination.protect(parts[index] as Part));
+    await overlapping(kept.length, FILES_AT_ONCE, (index) => destination.protect(kept[index] as Part));
     await bring(parts.filter(isSmall), Math.max(FILES_AT_ONCE, Math.min(SMALL_FILES_AT_ONCE, fitting)));
     await bring(
       parts.filter((part) => !isSmall(part)),
@@ -155,35 +127,31 @@ async function bringAll(
   }
 }
 
-/** For files that nobody waits for: whoever needs one asks again, and is told what is wrong with it. */
-function passingOverFailures(destination: Destination): Destination {
-  return {
-    room: () => destination.room(),
-    protect: (part) => destination.protect(part).catch(() => undefined),
-    bring: (part) => destination.bring(part).catch(() => ({ bytes: 0, missingBytes: part.file.bytes })),
-  };
-}
-
-function idsOf(parts: readonly Part[]): ReadonlySet<string> {
-  return new Set(parts.map(({ file }) => file.id));
-}
-
-/** Returns what reads of the newest state may ask for these keys, each object once. A scan opens all files with range deletes of its shard. */
-function partsOf({ time, clock }: WarmContext, view: StoreView, { family, interval }: WarmRange): Part[] {
-  const now = nowOf(family, time, clock);
+/** Returns what reads of the newest state may ask for the keys of a range, each object once. */
+export function partsOf(context: WarmContext, view: StoreView, range: WarmRange): Part[] {
   const parts = new Map<string, Part>();
   view.shards.forEach((state, position) => {
-    if (isEmptyInterval(intersectIntervals(interval, shardInterval(view, position)))) return;
-    const { delta, current } = state.files.get(family.record.number) ?? NO_FILES;
-    const floor = expiredFloor(family, latestTime(state, now));
-    for (const file of [...delta, ...current]) {
-      const hasRows = file.maxTimestamp > floor && overlaps(file, interval);
-      if (file.rangeDeletes === 0 && !hasRows) continue;
-      const keys = hasRows ? intersectIntervals(interval, { start: file.lower, end: file.upper }) : NO_KEYS;
+    if (isEmptyInterval(intersectIntervals(range.interval, shardInterval(view, position)))) return;
+    const { delta, current } = state.files.get(range.family.record.number) ?? NO_FILES;
+    for (const { file, keys } of partsIn(context, state, [...delta, ...current], range))
       parts.set(file.id, { file, keys: spanning(keys, parts.get(file.id)?.keys ?? keys) });
-    }
   });
   return [...parts.values()];
+}
+
+/** The same, of some files of one shard. A scan opens all files with range deletes of its shard. */
+export function partsIn(
+  { time, clock }: WarmContext,
+  state: ShardState,
+  files: readonly FileEntry[],
+  { family, interval }: WarmRange,
+): Part[] {
+  const floor = expiredFloor(family, latestTime(state, nowOf(family, time, clock)));
+  return files.flatMap((file) => {
+    if (file.maxTimestamp > floor && overlaps(file, interval))
+      return { file, keys: intersectIntervals(interval, { start: file.lower, end: file.upper }) };
+    return file.rangeDeletes > 0 ? { file, keys: NO_KEYS } : [];
+  });
 }
 
 /** Returns the least interval that has all keys of both. */

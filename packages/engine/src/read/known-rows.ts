@@ -127,9 +127,9 @@ export class KnownRows implements RowShareholder {
     return row;
   }
 
-  /** Tells whether there may be a row of the key with this hash, of whatever time. */
-  mayKnow({ low, high }: Hash64): boolean {
-    return this.#rows.mayHold(low | 0, high | 0);
+  /** Tells whether there is a row of a key, of whatever time. `hash` is that of the key. */
+  has({ record }: Family, key: Uint8Array, { low, high }: Hash64): boolean {
+    return this.#rows.find(record.number, key, low | 0, high | 0) !== undefined;
   }
 
   /** As {@link find}, for a lookup that has found nothing in the first files of delta: their filters may have been wrong, or not at hand. */
@@ -144,13 +144,14 @@ export class KnownRows implements RowShareholder {
 
   /**
    * Takes in that a lookup found nothing, if that has happened before, lately: most keys that are not there are asked for once, and found out by
-   * a filter as fast as a row is written here. Of the past, only if it took `reads` of files. `hash` is that of the key.
+   * a filter as fast as a row is written here. In place of other rows, and of the past, only if it took `reads` of files; never the past in place of the present. `hash` is that of the key.
    */
   noteAbsent({ family, files, time }: Read, key: Uint8Array, { low, high }: Hash64, reads: number): void {
     const isPresent = this.#isPresent(files, time.asOf);
-    if (isLog(family) || (!isPresent && reads === 0)) return;
+    if (isLog(family) || (reads === 0 && (!isPresent || this.#rows.isFull))) return;
     if (!this.#wasMissed(low, isPresent ? high : ~high)) return;
     const space = family.record.number;
+    if (!isPresent && this.#rows.find(space, key, low | 0, high | 0)?.mark === FOLLOWED) return;
     const rows = this.#rows.homeOf(space, key, low, high);
     // What has expired is still there as of the last commit.
     const since = mayExpire(family) ? time.expiryAt : time.asOf;

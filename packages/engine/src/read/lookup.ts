@@ -12,7 +12,7 @@
  * - Operands are followed no further than to a range delete, once those are at hand: the first load below an operand brings them.
  * - No load begins with a block whose keys are all above the key.
  * - Nothing is loaded for a row that is known, once the files that are newer have been passed.
- * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most. Far away, and where there is room, so are all that a `kv` family has.
+ * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most. From the second on, so may the runs of a `kv` family and its file of Current be.
  */
 import { allEnded, EMPTY_BYTES, equalSlices, type Hash64, hashBytes } from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
@@ -323,11 +323,12 @@ export class Lookup {
     }
   }
 
-  /** Has the few files that a `kv` family has for the key opened at once, as far as there is room: most keys are in the last, unless they are known. */
+  /** Has the few files that a `kv` family has for the key opened at once, as far as there is room: a key that was not in the first is mostly in the last. */
   #openAll(signal: AbortSignal | undefined): void {
     const { tables, family, files, known } = this.#open();
-    if (this.#tiersLeft < 2 || family.record.kind !== 'kv' || this.#opening?.content !== undefined) return;
-    if (this.#group.length > 0 || known?.mayKnow(this.#hash) === true) return;
+    if (family.record.kind !== 'kv' || this.#tiersLeft < 2 || this.#asked === 0 || this.#group.length > 0)
+      return;
+    if (this.#opening?.content !== undefined || known?.has(family, this.#key, this.#hash) === true) return;
     const base = files.current[fencesOf(files.current).firstReaching(this.#key)];
     for (const file of [...this.#tier.slice(this.#next, this.#next + RUNS_AT_ONCE_MAX), base]) {
       if (file === undefined || !this.#mayHold(file) || !tables.files.mayReadEarly) continue;

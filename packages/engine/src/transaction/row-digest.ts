@@ -8,9 +8,10 @@
 import { createHash } from 'node:crypto';
 import { writeBytes } from '@clortho/base';
 
-const BYTES_MIN = 256;
 /** Once there are so many, they go behind their hash. */
-const KEPT_BYTES_MAX = 8192;
+const KEPT_BYTES_MAX = 4096;
+/** Room for the row that crosses that line, and for the first few. */
+const SPARE_BYTES = 256;
 const HEADER_BYTES = 12;
 const NO_BYTES = Buffer.alloc(0);
 
@@ -51,7 +52,10 @@ export class RowDigest {
 
   #withRoomFor(length: number): Buffer {
     if (length <= this.#bytes.length) return this.#bytes;
-    const larger = Buffer.allocUnsafe(Math.max(BYTES_MIN, length, 2 * this.#bytes.length));
+    // Not of the pool: it would keep what others have there for as long as the transaction lasts.
+    const larger = Buffer.allocUnsafeSlow(
+      Math.max(length, Math.min(2 * length, KEPT_BYTES_MAX) + SPARE_BYTES),
+    );
     this.#bytes.copy(larger, 0, 0, this.#length);
     this.#bytes = larger;
     return larger;

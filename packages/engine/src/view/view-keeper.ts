@@ -115,18 +115,17 @@ export class ViewKeeper {
   }
 
   /**
-   * Resolves to the view once it is another one.
+   * Resolves once the view is another one, as it is after every refresh.
    *
    * @throws {ClorthoError} `CLORTHO_ABORTED`.
    */
-  async viewOtherThan(view: StoreView, signal: AbortSignal): Promise<StoreView> {
-    if (this.#view !== view) return this.#view;
+  async viewOtherThan(view: StoreView, signal: AbortSignal): Promise<void> {
+    if (this.#view !== view) return;
     let stop = (): void => undefined;
     const changed = new Promise<void>((resolve) => {
       stop = this.onChange(() => resolve());
     });
     await abortable(changed, signal).finally(stop);
-    return this.#view;
   }
 
   /** Runs a change of `shards` when no other one of this process is under way there. It must not wait for another change. */

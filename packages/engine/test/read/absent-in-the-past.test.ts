@@ -52,3 +52,20 @@ it('leave the present known where it took no read to find that out', async () =>
   await store.get(keyOf(0));
   expect((await store.stats()).rowCache.hits).toBe(hits + 1);
 });
+
+it('leave it known where it took one, too', async () => {
+  await using store = await newReader();
+  for (const key of KEYS) await store.get(key);
+  for (const _ of [1, 2, 3]) for (const key of KEYS) await store.get(key, { asOf: 2 });
+  const { hits } = (await store.stats()).rowCache;
+  for (const key of KEYS) await store.get(key);
+  expect((await store.stats()).rowCache.hits).toBe(hits + KEYS.length);
+});
+
+it('those that never had one, and take no read, push no row out of a full cache', async () => {
+  await using store = await newReader();
+  for (let row = 0; row < 4000; row += 1) await store.get(keyOf(row));
+  const { rowCache } = await store.stats();
+  for (let row = 0; row < 2000; row += 1) for (const _ of [1, 2]) await store.get(`none/${row}`);
+  expect((await store.stats()).rowCache.inserted).toBe(rowCache.inserted);
+});

@@ -7,8 +7,12 @@ import { inRounds } from '../support/rounds.ts';
 
 const RUNS = 8;
 
-/** Returns how many requests each round has. The key is in Current, or in the head. */
-async function roundsOf(key: 'base' | 'head', more: OpenOptions = {}, isLocal = false): Promise<number[]> {
+/** Returns how many requests each round has. The key is in Current, in all runs, or in the head beneath another file there. */
+async function roundsOf(
+  key: 'base' | 'other' | 'head',
+  more: OpenOptions = {},
+  isLocal = false,
+): Promise<number[]> {
   const backends = newBackends();
   const options: OpenOptions = {
     ...backends,
@@ -23,22 +27,29 @@ async function roundsOf(key: 'base' | 'head', more: OpenOptions = {}, isLocal = 
     if (run === 0) await writer.compact();
   }
   await using last = await open('memory:', { ...options, tuning: { threads: 0, headFileBytes: 4096 } });
-  await last.put('head', 'head');
+  if (key === 'head') {
+    await last.put('head', 'head');
+    await last.write(['a', 'z'].map((key) => ({ type: 'put', key, value: key })));
+  }
   const { objects, rounds } = inRounds(backends.objects);
   await using store = await open('memory:', { ...options, objects: { ...objects, isLocal }, ...more });
   expect(text(await store.get(key))).toBe(key);
   return rounds;
 }
 
-it('waits once for all tails, and once for its block', async () => {
-  expect(await roundsOf('base')).toEqual([RUNS + 1, 1]);
+it('waits for the first tail, once for all others, and for its block', async () => {
+  expect(await roundsOf('base')).toEqual([1, RUNS, 1]);
 });
 
-it('asks for nothing where the head has the key', async () => {
-  expect(await roundsOf('head')).toEqual([]);
+it('asks for no other tail where the newest run has the key', async () => {
+  expect(await roundsOf('other')).toEqual([1, 1]);
 });
 
-it('begins with one file on this machine, and where there is no room for more', async () => {
-  expect((await roundsOf('base', {}, true))[0]).toBe(1);
-  expect((await roundsOf('base', { tableBytes: 0 }))[0]).toBe(1);
+it('opens one file ahead, not all, where the head has the key', async () => {
+  expect(await roundsOf('head')).toEqual([1]);
+});
+
+it('opens few at a time on this machine, and where there is no room for more', async () => {
+  expect((await roundsOf('base', {}, true))[1]).toBe(2);
+  expect((await roundsOf('base', { tableBytes: 0 }))[1]).toBe(1);
 });

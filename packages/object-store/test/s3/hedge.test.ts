@@ -163,34 +163,6 @@ test('a large request is compared with large ones', async () => {
   expect(counters.hedges).toBe(1);
 });
 
-test.each([
-  [1024 * 1024, 540],
-  [Number.POSITIVE_INFINITY, 92],
-  [4 * 1024 * 1024, undefined],
-])('the first request of %d bytes is held against small ones on a slow line', async (bytes, delayMs) => {
-  const { clock, hedged } = await warmHedge(100);
-  const { calls, send } = held();
-  const run = hedged.run(undefined, send, bytes);
-  await clock.advance((delayMs ?? 60_000) - 1);
-  expect(calls.length).toBe(1);
-  await clock.advance(2);
-  expect(calls.length).toBe(delayMs === undefined ? 1 : 2);
-  calls[0]?.answer('first');
-  await run;
-  expect(clock.pending).toBe(0);
-});
-
-test('one of the first requests is hedged by what those took that were sent with it', async () => {
-  const { clock, hedged } = await warmHedge(0);
-  const { calls, send } = held();
-  const run = hedged.run(undefined, send);
-  const others = Array.from({ length: 20 }, () => hedged.run(undefined, taking(clock, 10)));
-  await clock.advance(201);
-  calls[1]?.answer('second');
-  await Promise.all(others);
-  expect(await run).toBe('second');
-});
-
 test('an abort ends both requests', async () => {
   const { clock, hedged } = await warmHedge(100);
   const { calls, send } = held();
