@@ -225,17 +225,18 @@ describe('beside another process', () => {
     expect(text(await known(store, () => store.get(KEY)))).toBe('old');
   });
 
-  it('a new run is opened, and nothing is loaded below it', async () => {
+  it.each([1, 2])('%i new runs are opened, and nothing is loaded below them', async (runs) => {
     await using pair = await newPair(3);
     const { store, other } = pair;
     await other.del(keyOf(2), { timestamp: 2 });
     await store.get(KEY, { atLeast: 'latest' });
     await other.compact();
-    await other.write(putsOf(['a', 'z'], 'around'), { timestamp: 3 });
+    for (let run = 0; run < runs; run += 1)
+      await other.write(putsOf(['a', 'z'], 'around'), { timestamp: 3 + run });
     await pair.refresh();
     const before = (await store.stats()).objects.gets;
     expect(text(await store.get(KEY))).toBe('old');
-    expect((await store.stats()).objects.gets - before).toBe(1);
+    expect((await store.stats()).objects.gets - before).toBe(runs);
   });
 });
 

@@ -83,11 +83,16 @@ it.each(['memory', 'disk'])('in %s, where the store fits only once, reads ask fo
 });
 
 it('asks for nothing of other families and keys, and nothing again that found no room', async () => {
-  const { writer, write, store, catchUp } = await newScene({ cacheBytes: MIB });
+  const { writer, write, store, far, catchUp } = await newScene({ cacheBytes: MIB });
+  await store.warm();
+  const before = far.gets;
+  await store.warm();
+  const gets = 2 * far.gets - before;
   expect((await store.warm({ lt: 'l', follow: true })).missingBytes).toBeGreaterThan(0);
   await write(10, 'other');
   await writer.put('m', 'm');
-  expect(await catchUp(false)).toBe(0);
+  await catchUp(false);
+  expect(far.gets).toBe(gets);
 });
 
 it('ends with its signal, and is not begun without the option', async () => {

@@ -565,3 +565,13 @@ it('refuses an admission that there is not', async () => {
   const misspelt = opened(16, { admission: 'second_miss' as never });
   await expect(misspelt).rejects.toThrow('admission=second_miss choices=second-miss, always');
 });
+
+it('warming takes the place of an object that is spent as such, and not of a range that is', async () => {
+  const { cache } = await opened(4);
+  const [old, next] = [objectOf('old', 4 * PAGE), objectOf('next', 4 * PAGE)];
+  await cache.put(old, 0, bytesOf(old, 0, old.bytes));
+  cache.spend(old, { offset: 0, length: old.bytes });
+  expect(await cache.warm(next, fetchOf(next).fetch)).toBe(0);
+  cache.spend(old);
+  expect(await cache.warm(next, fetchOf(next).fetch)).toBe(next.bytes);
+});

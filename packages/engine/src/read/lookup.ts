@@ -323,7 +323,7 @@ export class Lookup {
     }
   }
 
-  /** Has the few files that a `kv` family has for the key opened at once, as far as there is room: a key that was not in the first is mostly in the last. */
+  /** Has the few files that a `kv` family has for the key opened at once, where they are far away: a key that was not in the first is mostly in the last. */
   #openAll(signal: AbortSignal | undefined): void {
     const { tables, family, files, known } = this.#open();
     if (family.record.kind !== 'kv' || this.#tiersLeft < 2 || this.#asked === 0 || this.#group.length > 0)
@@ -331,8 +331,8 @@ export class Lookup {
     if (this.#opening?.content !== undefined || known?.has(family, this.#key, this.#hash) === true) return;
     const base = files.current[fencesOf(files.current).firstReaching(this.#key)];
     for (const file of [...this.#tier.slice(this.#next, this.#next + RUNS_AT_ONCE_MAX), base]) {
-      if (file === undefined || !this.#mayHold(file) || !tables.files.mayReadEarly) continue;
-      if (tables.openings.hasRoomFor(file)) tables.openings.openAhead(file, signal);
+      if (file !== undefined && this.#mayHold(file) && tables.files.mayReadEarly)
+        tables.openings.openAhead(file, signal);
     }
   }
 

@@ -44,16 +44,14 @@ it('take no request once they were asked for again and again', async () => {
   for (const key of KEYS) expect(text(await store.get(key))).toBe('new');
 });
 
-it('leave the present known where it took no read to find that out', async () => {
+it('are not kept where it took no read to find that out', async () => {
   await using store = await newReader();
-  await store.get(keyOf(0));
-  for (const _ of [1, 2, 3]) expect(await store.get(keyOf(0), { asOf: 1 })).toBeUndefined();
-  const { hits } = (await store.stats()).rowCache;
-  await store.get(keyOf(0));
-  expect((await store.stats()).rowCache.hits).toBe(hits + 1);
+  const { inserted } = (await store.stats()).rowCache;
+  for (const _ of [1, 2, 3]) expect(await store.get(keyOf(1), { asOf: 1 })).toBeUndefined();
+  expect((await store.stats()).rowCache.inserted).toBe(inserted);
 });
 
-it('leave it known where it took one, too', async () => {
+it('leave the present known', async () => {
   await using store = await newReader();
   for (const key of KEYS) await store.get(key);
   for (const _ of [1, 2, 3]) for (const key of KEYS) await store.get(key, { asOf: 2 });
