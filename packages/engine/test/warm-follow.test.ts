@@ -167,6 +167,18 @@ it('does not take the room of its own files on disk, however long nobody has rea
   expect(await getsOfScan()).toBe(0);
 });
 
+it('nor do others take it while nothing is written there', async () => {
+  const { clock, skip } = skippingClock();
+  const diskCache = { directory: await temporaryDirectory(), bytesMax: 4 * MIB };
+  const { write, store, catchUp, getsOfScan } = await newScene({ clock, diskCache, cacheBytes: 0 });
+  await store.warm({ follow: true });
+  await write(1, 'other');
+  skip(11 * 60_000);
+  await catchUp(false);
+  await store.warm({ family: 'other' });
+  expect(await getsOfScan()).toBe(0);
+});
+
 it('keeps no block of a file that was replaced while it was fetched', async () => {
   const { writer, write, store, far, catchUp } = await newScene();
   await store.warm({ follow: true });

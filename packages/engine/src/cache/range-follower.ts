@@ -7,10 +7,11 @@
  * Invariants:
  * - A file is tried twice at most, and not once it has been replaced; one that is in memory as a whole is left at that.
  * - A look costs nothing for a tier that has not changed.
- * - The older files of the range do not make room for the new ones.
+ * - On disk, a range that fits is never so long idle that warming takes its room, as long as the view is refreshed.
  */
 import { intersectIntervals, isEmptyInterval } from '@clortho/base';
 import { type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
+import { idsIn } from '../view/ids-in.ts';
 import { shardInterval, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { LINGER_MS } from './forgotten-files.ts';
@@ -31,19 +32,13 @@ interface ListedPart extends Part {
   readonly againMs?: number;
 }
 
-/** The files of a tier of a shard at the last look. */
-interface SeenTier {
-  readonly files: readonly FileEntry[];
-  readonly ids: ReadonlySet<string>;
-}
-
 /** See the module. */
 export class RangeFollower {
   readonly #context: WarmContext;
   readonly #keeper: Pick<ViewKeeper, 'view' | 'viewOtherThan'>;
   readonly #range: WarmRange;
-  /** By shard and tier. */
-  #seen = new Map<string, SeenTier>();
+  /** The files at the last look, by shard and tier. */
+  #seen = new Map<string, readonly FileEntry[]>();
   /** In the order of their times. */
   #again: ListedPart[] = [];
   #protectedMs: number;
@@ -66,7 +61,7 @@ export class RangeFollower {
     for (;;) {
       const { view } = this.#keeper;
       const parts = [...this.#newParts(), ...this.#takeDue()];
-      if (parts.length > 0) await this.#bring(parts, signal);
+      if (parts.length > 0 || this.#isProtectionDue()) await this.#bring(parts, signal);
       await this.#context.clock.sleep(REST_MS, signal, { background: true });
       if (this.#again.length === 0) await this.#keeper.viewOtherThan(view, signal);
     }
@@ -85,20 +80,20 @@ export class RangeFollower {
   #look(onNew: (state: ShardState, files: readonly FileEntry[]) => void): void {
     const { view } = this.#keeper;
     const { family, interval } = this.#range;
-    const seen = new Map<string, SeenTier>();
+    const seen = new Map<string, readonly FileEntry[]>();
     for (const [position, state] of view.shards.entries()) {
       if (isEmptyInterval(intersectIntervals(interval, shardInterval(view, position)))) continue;
       const { shard } = state.head;
       for (const tier of TIERS) {
         const files = (state.files.get(family.record.number) ?? NO_FILES)[tier];
         const before = this.#seen.get(`${shard} ${tier}`);
-        const isSame = before?.files === files;
-        seen.set(`${shard} ${tier}`, isSame ? before : { files, ids: new Set(files.map(({ id }) => id)) });
-        if (!isSame)
-          onNew(
-            state,
-            files.filter(({ id }) => before?.ids.has(id) !== true),
-          );
+        seen.set(`${shard} ${tier}`, files);
+        if (before === files) continue;
+        const known = idsIn(before ?? NO_FILES[tier]);
+        onNew(
+          state,
+          files.filter(({ id }) => !known.has(id)),
+        );
       }
     }
     this.#seen = seen;
@@ -110,15 +105,21 @@ export class RangeFollower {
     return this.#again.splice(0, later < 0 ? this.#again.length : later);
   }
 
+  #isProtectionDue(): boolean {
+    const { tables, clock } = this.#context;
+    return clock.monotonic() >= this.#protectedMs + PROTECT_MS && tables.files.diskRoom > 0;
+  }
+
   async #bring(parts: readonly ListedPart[], signal: AbortSignal): Promise<void> {
     const { tables, clock } = this.#context;
     const { view } = this.#keeper;
     const isToDisk = tables.files.diskRoom > 0;
-    const protectsAll = isToDisk && clock.monotonic() >= this.#protectedMs + PROTECT_MS;
+    const protectsAll = this.#isProtectionDue();
     if (protectsAll) this.#protectedMs = clock.monotonic();
     await bringAll(this.#context, view, parts, {
       destination: this.#unawaited(isToDisk ? toDisk(tables, signal) : toMemory(tables, signal)),
-      kept: protectsAll ? partsOf(this.#context, view, this.#range) : parts,
+      // The oldest first: if not all fit, those are the ones that are there.
+      kept: protectsAll ? partsOf(this.#context, view, this.#range).reverse() : parts,
       signal,
       onBrought: (part, { missingBytes }) => {
         if (missingBytes > 0 && part.againMs === undefined)
@@ -141,6 +142,6 @@ export class RangeFollower {
 
   #isListed({ shard, file }: ListedPart): boolean {
     const files = stateOfShard(this.#keeper.view, shard)?.files.get(file.family) ?? NO_FILES;
-    return files[file.tier].some(({ id }) => id === file.id);
+    return idsIn(files[file.tier]).has(file.id);
   }
 }

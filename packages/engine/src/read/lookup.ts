@@ -101,6 +101,8 @@ export class Lookup {
   #recalled: Resolved | null | undefined;
   /** How many blocks were read for it. */
   #reads = 0;
+  /** How many files it had to open that are not in the head. */
+  #openings = 0;
   /** So many of its versions hold no block. */
   #detached = 0;
 
@@ -152,6 +154,7 @@ export class Lookup {
     this.#tiersLeft = 2;
     this.#asked = 0;
     this.#reads = 0;
+    this.#openings = 0;
     this.#detached = 0;
   }
 
@@ -221,7 +224,8 @@ export class Lookup {
     if (this.#recalled !== undefined) return this.#recalled ?? undefined;
     const target = this.#open();
     const resolved = this.#group.length === 0 ? undefined : this.#resolveVersions(target);
-    if (resolved === undefined) target.known?.noteAbsent(target, this.#key, this.#hash, this.#reads);
+    if (resolved === undefined)
+      target.known?.noteAbsent(target, this.#key, this.#hash, this.#reads + this.#openings);
     else if (resolved !== BLOCKED)
       target.known?.note(target, this.#key, this.#hash, resolved, this.#cost(target));
     return resolved;
@@ -251,6 +255,7 @@ export class Lookup {
   async #loadFile(isAlone: boolean, signal: AbortSignal | undefined): Promise<void> {
     if (this.#opening !== undefined) {
       const opening = this.#open().tables.openings.open(this.#opening, signal);
+      if (this.#opening.content === undefined) this.#openings += 1;
       this.#openAhead(signal);
       this.#openAll(signal);
       this.#seekAhead(signal);

@@ -1,13 +1,11 @@
 /** Lets go of cached files that a newer view does not list any more. */
 import { allFiles, type FamilyFiles, type FileEntry, NO_FILES, TIERS } from '@clortho/manifest';
 import type { Tables } from '../cache/tables.ts';
+import { idsIn } from './ids-in.ts';
 import { type StoreView, stateOfShard } from './store-view.ts';
 
 /** A tier of fewer files is looked through. */
 const INDEXED_FILES_MIN = 64;
-
-/** The ids of larger tiers, which outlast many merges elsewhere. */
-const idsOfTiers = new WeakMap<readonly FileEntry[], ReadonlySet<string>>();
 
 /** Forgets the files that are in `before` and neither in `after` nor in `others`. Large tiers that did not change are seldom gone through. */
 export function forgetDropped(
@@ -31,7 +29,7 @@ export function forgetDropped(
   if (after.shards.length > 1) deleteListed(gone, after);
   for (const view of others) deleteListed(gone, view);
   tables.forget([...gone.values()]);
-  tables.forgetStrays(() => new Set(idsIn(after)));
+  tables.forgetStrays(() => new Set(listedIn(after)));
 }
 
 /** Takes out of `gone` what a view lists. */
@@ -50,15 +48,11 @@ function deleteListedIn(gone: Map<string, FileEntry>, tier: readonly FileEntry[]
     for (const { id } of tier) gone.delete(id);
     return;
   }
-  let ids = idsOfTiers.get(tier);
-  if (ids === undefined) {
-    ids = new Set(tier.map(({ id }) => id));
-    idsOfTiers.set(tier, ids);
-  }
+  const ids = idsIn(tier);
   for (const id of gone.keys()) if (ids.has(id)) gone.delete(id);
 }
 
-function* idsIn({ shards }: StoreView): Generator<string> {
+function* listedIn({ shards }: StoreView): Generator<string> {
   for (const { files } of shards) for (const { id } of allFiles(files)) yield id;
 }
 

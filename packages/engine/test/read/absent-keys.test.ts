@@ -1,4 +1,4 @@
-/** Keys that had no value at a time, and have one now. */
+/** Keys without a value: some had none at a time and have one now, others never had one. */
 import { expect, it } from 'vitest';
 import { type OpenOptions, open } from '../../src/index.ts';
 import { text } from '../support/answers.ts';
@@ -9,7 +9,7 @@ const keyOf = (row: number): string => `row/${10_000 + row}`;
 /** Each in a block of its own, of which the cache holds half. */
 const KEYS = Array.from({ length: 100 }, (_, at) => keyOf(40 * at));
 
-async function newReader() {
+async function newReader(own: OpenOptions = {}) {
   const backends = newBackends();
   const options: OpenOptions = {
     ...backends,
@@ -24,7 +24,7 @@ async function newReader() {
     { timestamp: 2 },
   );
   const objects = hookedObjects(backends.objects, () => undefined);
-  const store = await open('memory:', { ...options, objects, cacheBytes: 2 ** 20 });
+  const store = await open('memory:', { ...options, objects, cacheBytes: 2 ** 20, ...own });
   await store.write(
     KEYS.map((key) => ({ type: 'put', key, value: 'new' })),
     { timestamp: 3 },
@@ -66,4 +66,13 @@ it('those that never had one, and take no read, push no row out of a full cache'
   const { rowCache } = await store.stats();
   for (let row = 0; row < 2000; row += 1) for (const _ of [1, 2]) await store.get(`none/${row}`);
   expect((await store.stats()).rowCache.inserted).toBe(rowCache.inserted);
+});
+
+it('those for which a file had to be opened do', async () => {
+  await using store = await newReader({ tableBytes: 0 });
+  for (let row = 0; row < 4000; row += 1) await store.get(keyOf(row));
+  for (const _ of [1, 2]) await store.get(`${keyOf(7)}/none`);
+  const { gets } = (await store.stats()).objects;
+  await store.get(`${keyOf(7)}/none`);
+  expect((await store.stats()).objects.gets).toBe(gets);
 });
