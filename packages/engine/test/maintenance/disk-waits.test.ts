@@ -73,7 +73,7 @@ it('a merge that writes more than the queue holds loses no page to a disk that i
     slow.puts += 1;
     // The merge earns its patience here.
     if (slow.puts === 1) await systemClock.sleep(1000);
-    if (slow.puts === 3) void systemClock.sleep(300).then(() => slow.disk.open());
+    if (slow.puts === 3) setTimeout(() => slow.disk.open(), 300);
   });
   await using store = await open('memory:', {
     ...backends,
