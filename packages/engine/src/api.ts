@@ -146,7 +146,7 @@ export interface ChunkOptions {
 export interface WarmOptions extends KeyRange, CallOptions {
   readonly family?: string | undefined;
   /**
-   * Goes on with the files that later commits and merges bring, of whichever process, until `signal` aborts or the store is closed. For a range that fits,
+   * Goes on with the files that later commits and merges bring, of whichever process, until `signal` aborts or the store is closed. For a range that fits or a log,
    * and once for each: every call follows on its own.
    */
   readonly follow?: boolean | undefined;

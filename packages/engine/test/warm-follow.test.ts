@@ -27,7 +27,7 @@ async function newScene(own: OpenOptions = {}) {
     ...backends,
     compaction: 'manual',
     refreshMs: 1e9,
-    families: { other: {} },
+    families: { other: {}, events: { kind: 'log' } },
     tuning: { threads: 0, fileBytes: MIB, headFileBytes: 0 },
   };
   const writer = await open('memory:', options);
@@ -65,7 +65,24 @@ async function newScene(own: OpenOptions = {}) {
     expect(await rowsOf(store.scan())).toHaveLength(ROWS);
     return far.gets - before;
   };
-  return { writer, write, store, far, catchUp, getsOfScan };
+  /** Appends runs of half a MiB, one by one. */
+  const append = async (first: number, end: number, family = 'events'): Promise<void> => {
+    for (let run = first; run < end; run += 1)
+      await writer.write(
+        Array.from({ length: 500 }, (_, row) => ({
+          type: 'put',
+          key: `run/${100 + run}/${row}`,
+          value: noise(500 * run + row, 1000),
+          family,
+        })),
+      );
+  };
+  const getsOfRun = async (run: number, family = 'events'): Promise<number> => {
+    const before = far.gets;
+    expect(await rowsOf(store.scan({ family, prefix: `run/${100 + run}/` }))).toHaveLength(500);
+    return far.gets - before;
+  };
+  return { writer, write, append, store, far, catchUp, getsOfScan, getsOfRun };
 }
 
 it.each(['memory', 'disk'])('in %s, where the store fits only once, reads ask for nothing', async (where) => {
@@ -194,4 +211,56 @@ it('keeps no block of a file that was replaced while it was fetched', async () =
   const { blockCache, shards } = await store.stats();
   const live = shards[0]?.families[0]?.entries.filter(({ tier }) => tier !== 'history') ?? [];
   expect(blockCache.entries).toBe(live.reduce((sum, { blocks }) => sum + blocks, 0));
+});
+
+it('goes on beside a request that hangs, and beside no more than two', async () => {
+  const { write, store, far, catchUp } = await newScene();
+  await store.warm({ follow: true });
+  const gate = newGate();
+  onTestFinished(() => gate.open());
+  far.onGet = () => gate.wait();
+  for (const isDue of [true, true, true, false]) {
+    await write(10);
+    expect(await catchUp(isDue)).toBe(isDue ? 1 : 0);
+  }
+  gate.open();
+  expect(await catchUp()).toBeGreaterThan(3);
+});
+
+it.each(['memory', 'disk'])('in %s, a log that outgrows it keeps its end', async (where) => {
+  const diskCache = { directory: await temporaryDirectory(), bytesMax: 4 * MIB };
+  const { append, store, catchUp, getsOfRun } = await newScene(
+    where === 'disk' ? { diskCache, cacheBytes: 0 } : { cacheBytes: 4 * MIB },
+  );
+  await store.warm({ family: 'events', follow: true });
+  for (let run = 0; run < 15; run += 3) {
+    await append(run, run + 3);
+    await catchUp();
+  }
+  for (const run of [14, 13, 12, 11, 10]) expect(await getsOfRun(run)).toBe(0);
+  expect(await getsOfRun(0)).toBeGreaterThan(0);
+});
+
+it.each([
+  ['of another kind of family', 'other', undefined],
+  ['while its disk is off', 'events', { directory: import.meta.filename, bytesMax: 64 * MIB }],
+])('gives up nothing %s', async (_, family, diskCache) => {
+  const { append, store, catchUp, getsOfRun } = await newScene({ cacheBytes: 4 * MIB, diskCache });
+  await store.warm({ family, follow: true });
+  for (const run of [0, 5]) {
+    await append(run, run + 5, family);
+    await catchUp();
+  }
+  expect(await getsOfRun(0, family)).toBe(0);
+});
+
+it('gives up nothing of a log for a file that has failed', async () => {
+  const { append, store, far, catchUp, getsOfRun } = await newScene();
+  await append(0, 1);
+  await catchUp(false);
+  await store.warm({ family: 'events', follow: true });
+  far.onGet = () => Promise.reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'refused'));
+  await append(1, 2);
+  await catchUp();
+  expect(await getsOfRun(0)).toBe(0);
 });

@@ -70,7 +70,11 @@ const CHORES: Readonly<Record<Chore, (world: World, handle: Handle) => Promise<u
   rest: (world) => world.rest(10),
   compact: (_, { store }) => store.compact(),
   gc: (_, { store }) => store.gc(),
-  warm: (world, { store }) => store.warm({ family: pickWeighted(world.random, world.scenario.families) }),
+  warm: (world, { store }) =>
+    store.warm({
+      family: pickWeighted(world.random, world.scenario.families),
+      follow: world.follows,
+    }),
   split: (world, { store }) => splitAt(store, world.key()),
   async truncate(world, { store }) {
     const horizon = world.pastTime();

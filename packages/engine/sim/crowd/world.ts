@@ -42,6 +42,8 @@ export class World {
   readonly clock: VirtualClock = virtualClock();
   readonly random: Random;
   readonly scenario: Scenario;
+  /** Whether what is warmed is followed. Not drawn: that would make other runs of the seeds that are kept. */
+  readonly follows: boolean;
   /** The first one writes. */
   readonly handles: Handle[] = [];
   /** It is never truncated: a read that is answered has to be right. */
@@ -71,6 +73,7 @@ export class World {
   constructor(seed: number, directory: string) {
     this.random = seededRandom(seed);
     this.scenario = drawScenario(this.random);
+    this.follows = seed % 8 === 7;
     this.#directory = directory;
     const each = this.scenario.failureChance / 2;
     this.#rates = { delay: 0.5, errorBeforeEffect: each, errorAfterEffect: each };

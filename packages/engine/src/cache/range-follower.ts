@@ -2,10 +2,12 @@
  * Keeps a range warm: every file that comes to it is brought near, whoever wrote it.
  *
  *     the view changes ──▶ new files of the tiers that did ──▶ brought ──▶ a rest
+ *                                     ├─ no room, in a log ──▶ at once again, in the room of its oldest files (`log-end.ts`)
  *                                     └─ no room, or failed ──▶ once more, when the files that they replace have left the disk
  *
  * Invariants:
- * - A file is tried twice at most, and not once it has been replaced; one that is in memory as a whole is left at that.
+ * - A file has two rounds at most, and none once it has been replaced; one that is in memory as a whole is left at that.
+ * - Rounds overlap: the files of a commit wait neither for those of a large merge nor for a request that hangs.
  * - A look costs nothing for a tier that has not changed.
  * - On disk, a range that fits is never so long idle that warming takes its room, as long as the view is refreshed.
  */
@@ -15,11 +17,21 @@ import { idsIn } from '../view/ids-in.ts';
 import { shardInterval, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import { LINGER_MS } from './forgotten-files.ts';
-import { type Destination, isAtHand, type Part, toDisk, toMemory } from './warm-destinations.ts';
+import { LogEnd } from './log-end.ts';
+import type { Tables } from './tables.ts';
+import {
+  type Brought,
+  type Destination,
+  isAtHand,
+  type Part,
+  toDisk,
+  toMemory,
+} from './warm-destinations.ts';
 import { bringAll, partsIn, partsOf, type WarmContext, type WarmRange } from './warm-range.ts';
 
 /** Between two looks: commits may come by the thousand. */
 const REST_MS = 100;
+const ROUNDS_MAX = 3;
 const AGAIN_MS = 2 * LINGER_MS;
 /** Pages on disk count as idle after ten minutes. */
 const PROTECT_MS = 4 * 60_000;
@@ -32,6 +44,14 @@ interface ListedPart extends Part {
   readonly againMs?: number;
 }
 
+/** A part that is not all there, and for how much of it there was no room: for none, if it has failed. */
+interface Left {
+  readonly part: ListedPart;
+  readonly lacksBytes: number;
+}
+
+const NOTHING: Brought = { bytes: 0, missingBytes: 0 };
+
 /** See the module. */
 export class RangeFollower {
   readonly #context: WarmContext;
@@ -42,6 +62,8 @@ export class RangeFollower {
   /** In the order of their times. */
   #again: ListedPart[] = [];
   #protectedMs: number;
+  /** Of any other family than a log, it gives nothing up. */
+  readonly #end: LogEnd;
 
   /** The files that are there now are somebody else's to warm. */
   constructor(context: WarmContext, keeper: Pick<ViewKeeper, 'view' | 'viewOtherThan'>, range: WarmRange) {
@@ -49,6 +71,7 @@ export class RangeFollower {
     this.#keeper = keeper;
     this.#range = range;
     this.#protectedMs = context.clock.monotonic();
+    this.#end = new LogEnd(context.tables);
     this.#look(() => undefined);
   }
 
@@ -58,12 +81,19 @@ export class RangeFollower {
    * @throws {ClorthoError} `CLORTHO_ABORTED` then.
    */
   async run(signal: AbortSignal): Promise<never> {
+    const rounds = new Set<Promise<void>>();
     for (;;) {
       const { view } = this.#keeper;
       const parts = [...this.#newParts(), ...this.#takeDue()];
-      if (parts.length > 0 || this.#isProtectionDue()) await this.#bring(parts, signal);
+      if (parts.length > 0 || this.#isProtectionDue()) {
+        const round: Promise<void> = this.#round(parts, signal).then(() => void rounds.delete(round));
+        // One that fails stays, and is thrown below.
+        round.catch(() => undefined);
+        rounds.add(round);
+      }
       await this.#context.clock.sleep(REST_MS, signal, { background: true });
-      if (this.#again.length === 0) await this.#keeper.viewOtherThan(view, signal);
+      await Promise.race(rounds.size < ROUNDS_MAX ? [...rounds, undefined] : rounds);
+      if (rounds.size + this.#again.length === 0) await this.#keeper.viewOtherThan(view, signal);
     }
   }
 
@@ -110,38 +140,71 @@ export class RangeFollower {
     return clock.monotonic() >= this.#protectedMs + PROTECT_MS && tables.files.diskRoom > 0;
   }
 
-  async #bring(parts: readonly ListedPart[], signal: AbortSignal): Promise<void> {
-    const { tables, clock } = this.#context;
-    const { view } = this.#keeper;
-    const isToDisk = tables.files.diskRoom > 0;
+  async #round(parts: readonly ListedPart[], signal: AbortSignal): Promise<void> {
+    const { clock, tables } = this.#context;
+    const wasDiskOff = isDiskOff(tables);
     const protectsAll = this.#isProtectionDue();
     if (protectsAll) this.#protectedMs = clock.monotonic();
-    await bringAll(this.#context, view, parts, {
-      destination: this.#unawaited(isToDisk ? toDisk(tables, signal) : toMemory(tables, signal)),
-      // The oldest first: if not all fit, those are the ones that are there.
-      kept: protectsAll ? partsOf(this.#context, view, this.#range).reverse() : parts,
-      signal,
-      onBrought: (part, { missingBytes }) => {
-        if (missingBytes > 0 && part.againMs === undefined)
-          this.#again.push({ ...part, againMs: clock.monotonic() + AGAIN_MS });
-      },
-    });
+    // The oldest first: if not all fit, those are the ones that are there.
+    let left = await this.#bring(parts, protectsAll ? this.#keptParts().reverse() : parts, signal);
+    // What lacks room only while the disk is off is not worth the files that lie there.
+    while (!wasDiskOff && !isDiskOff(tables) && (await this.#makesRoom(left, signal))) {
+      const again = left.map(({ part }) => part);
+      left = await this.#bring(again, again, signal);
+    }
+    for (const { part } of left)
+      if (part.againMs === undefined) this.#again.push({ ...part, againMs: clock.monotonic() + AGAIN_MS });
   }
 
-  /** For files that nobody waits for: whoever needs one that fails asks again, and is told what is wrong with it. */
-  #unawaited(destination: Destination): Destination<ListedPart> {
-    return {
-      room: () => destination.room(),
-      protect: (part) => destination.protect(part).catch(() => undefined),
-      bring: async (part) =>
-        this.#isListed(part)
-          ? destination.bring(part).catch(() => ({ bytes: 0, missingBytes: part.file.bytes }))
-          : { bytes: 0, missingBytes: 0 },
-    };
+  /** Returns those that are not all there afterwards. Whoever needs one that has failed asks again, and is told what is wrong with it. */
+  async #bring(parts: readonly ListedPart[], kept: readonly Part[], signal: AbortSignal): Promise<Left[]> {
+    const destination = this.#destination(signal);
+    const left: Left[] = [];
+    await bringAll(this.#context, this.#keeper.view, parts, {
+      destination: {
+        ...destination,
+        protect: (part) => destination.protect(part).catch(() => undefined),
+        bring: async (part) => {
+          if (!this.#isListed(part) || !this.#end.keeps(part.file)) return NOTHING;
+          return destination.bring(part).catch(() => {
+            left.push({ part, lacksBytes: 0 });
+            return NOTHING;
+          });
+        },
+      },
+      kept,
+      signal,
+      onBrought: (part, { missingBytes }) => {
+        if (missingBytes > 0) left.push({ part, lacksBytes: missingBytes });
+      },
+    });
+    return left;
+  }
+
+  /** Tells whether a log has given up files for those that lack room. */
+  async #makesRoom(left: readonly Left[], signal: AbortSignal): Promise<boolean> {
+    const lacking = left.filter(({ lacksBytes }) => lacksBytes > 0);
+    if (lacking.length === 0 || this.#range.family.record.kind !== 'log') return false;
+    const timestamp = lacking.reduce((newest, { part }) => Math.max(newest, part.file.maxTimestamp), 0);
+    const bytes = lacking.reduce((sum, { lacksBytes }) => sum + lacksBytes, 0);
+    return this.#end.makeRoom({ timestamp, bytes }, this.#keptParts(), this.#destination(signal));
+  }
+
+  #keptParts(): Part[] {
+    return partsOf(this.#context, this.#keeper.view, this.#range).filter(({ file }) => this.#end.keeps(file));
+  }
+
+  #destination(signal: AbortSignal): Destination {
+    const { tables } = this.#context;
+    return tables.files.diskRoom > 0 ? toDisk(tables, signal) : toMemory(tables, signal);
   }
 
   #isListed({ shard, file }: ListedPart): boolean {
     const files = stateOfShard(this.#keeper.view, shard)?.files.get(file.family) ?? NO_FILES;
     return idsIn(files[file.tier]).has(file.id);
   }
+}
+
+function isDiskOff({ files }: Tables): boolean {
+  return files.diskStats !== undefined && files.diskRoom === 0;
 }

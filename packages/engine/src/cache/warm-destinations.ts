@@ -32,6 +32,8 @@ export interface Part {
 export interface Destination<P extends Part = Part> {
   /** How many bytes are sure to fit, about. */
   room(): number;
+  /** About how many bytes of a file are there. */
+  held(file: FileEntry): Promise<number>;
   protect(part: Part): Promise<void>;
   bring(part: P): Promise<Brought>;
 }
@@ -57,6 +59,7 @@ export function toDisk(tables: Tables, signal: AbortSignal | undefined): Destina
   };
   return {
     room: () => room,
+    held: async (file) => file.bytes - (await files.missing(file, { offset: 0, bytes: file.bytes }, signal)),
     async protect(part) {
       if (unprotected <= 0) return;
       const extent = await extentOf(part);
@@ -92,8 +95,17 @@ export function toMemory(tables: Tables, signal: AbortSignal | undefined): Desti
     if (sst !== undefined) tables.blocks.protect(part.file, ...blocksOf(sst, part));
     await pace.step();
   };
+  /** As if all blocks were of one size. */
+  const missingOf = (file: FileEntry, first: number, end: number): number => {
+    const missing = isAtHand(tables, file) ? 0 : tables.blocks.missing(file, first, end);
+    return missing && Math.ceil((missing * file.bytes) / file.blocks);
+  };
   return {
     room: () => tables.blocks.roomByShedding(),
+    async held(file) {
+      await pace.step();
+      return file.bytes - missingOf(file, 0, file.blocks);
+    },
     protect,
     async bring(part) {
       const { file, keys } = part;
@@ -108,9 +120,7 @@ export function toMemory(tables: Tables, signal: AbortSignal | undefined): Desti
         claim(1) ? sst.loadBlocks(first, end, claim, signal, onLoaded) : 0;
       const bytes = await afterOthers(sst, keys, load, signal);
       await protect(part); // Readers may have loaded some.
-      const missing = isAtHand(tables, file) ? 0 : tables.blocks.missing(file, first, end);
-      // As if all blocks were of one size.
-      return { bytes, missingBytes: missing && Math.ceil((missing * file.bytes) / file.blocks) };
+      return { bytes, missingBytes: missingOf(file, first, end) };
     },
   };
 }
