@@ -50,6 +50,7 @@ export {
 } from './key-interval.ts';
 export { LatencyHistogram, type LatencySummary } from './latency-histogram.ts';
 export { type Limiter, limiter } from './limiter.ts';
+export { closeLostConnections } from './lost-connections.ts';
 export { copyInTurns, Pace } from './pace.ts';
 export { partitionPoint } from './partition-point.ts';
 export { CopyPool, pooledCopy } from './pooled-copy.ts';

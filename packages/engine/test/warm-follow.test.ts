@@ -4,6 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { type OpenOptions, open } from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
 import { hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { hookedFiles, systemError } from './support/cache-files.ts';
 import { noise } from './support/noise.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
 
@@ -263,4 +264,22 @@ it('gives up nothing of a log for a file that has failed', async () => {
   await append(1, 2);
   await catchUp();
   expect(await getsOfRun(0)).toBe(0);
+});
+
+it('brings a disk that is back what it has missed, and no more', async () => {
+  const { clock, skip } = skippingClock();
+  let isBroken = false;
+  const files = hookedFiles((call) => isBroken && call === 'write' && Promise.reject(systemError('EIO')));
+  const diskCache = { directory: await temporaryDirectory(), files };
+  const { write, store, catchUp, getsOfScan } = await newScene({ clock, diskCache, cacheBytes: 0 });
+  await store.warm({ follow: true });
+  isBroken = true;
+  await write(3);
+  await catchUp();
+  skip(6000);
+  await catchUp(false);
+  isBroken = false;
+  skip(30_000);
+  expect(await catchUp()).toBe(1);
+  expect(await getsOfScan()).toBe(0);
 });

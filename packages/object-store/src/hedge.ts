@@ -47,6 +47,8 @@ const DELAY_MS_MIN = 10;
 /** Durations remembered; the quantile of fewer than the least is a guess. */
 const DURATIONS_MAX = 256;
 const DURATIONS_MIN = 16;
+/** A quantile counts for no more than so many times the longest of the last ones: those of a fault that is over would keep it up for hundreds. */
+const RECENT_FACTOR = 4;
 /** Requests up to this size take about as long as each other; larger ones are compared within a factor of four. */
 const SMALL_BYTES = 128 * 1024;
 /** What a request adds to the budget, of which a hedge takes 1. */
@@ -139,6 +141,17 @@ class Durations {
 
   quantile(share: number): number | undefined {
     if (this.#ms.length < DURATIONS_MIN) return undefined;
-    return Float64Array.from(this.#ms).sort()[Math.floor(share * (this.#ms.length - 1))];
+    const all = Float64Array.from(this.#ms).sort();
+    return Math.min(
+      all[Math.floor(share * (all.length - 1))] as number,
+      RECENT_FACTOR * this.#longestLately(),
+    );
+  }
+
+  #longestLately(): number {
+    let longest = 0;
+    for (let back = 1; back <= DURATIONS_MIN; back += 1)
+      longest = Math.max(longest, this.#ms.at(this.#next - back) as number);
+    return longest;
   }
 }

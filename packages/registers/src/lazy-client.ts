@@ -8,6 +8,7 @@
 import {
   abortWaitsForKeys,
   checkDescriptors,
+  closeLostConnections,
   endTricklingAnswers,
   type Renewable,
   type RequestHandler,
@@ -39,6 +40,7 @@ export function lazyClient<Sdk, Client extends SdkClient>(
     checkDescriptors();
     const loaded = await load();
     endTricklingAnswers(loaded.client.config.requestHandler, requestTimeoutMs);
+    closeLostConnections(loaded.client.config.requestHandler);
     abortWaitsForKeys(loaded.client);
     return loaded;
   };

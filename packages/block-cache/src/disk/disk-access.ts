@@ -10,7 +10,7 @@
  * - What waits for others has not failed: only tasks under way are late. But reads do not wait for long: then all that wait are given up.
  * - Where pages failed or were slow, only pages show that this is over: tags are few, and the system has them in memory.
  * - Each kind tells that it stopped once, and that it goes on once.
- * - Nothing is written to a file that another process removed, replaced or emptied.
+ * - Nothing is written to a file that another process removed, replaced, emptied or overwrote.
  */
 import {
   type Clock,
@@ -21,6 +21,7 @@ import {
   limiter,
 } from '@clortho/base';
 import { type Breaker, breaker } from './breaker.ts';
+import { hasMagic } from './geometry.ts';
 import type { FileIo, SharedFile } from './shared-file.ts';
 import { Slowness } from './slowness.ts';
 import { stallWatch } from './stall-watch.ts';
@@ -255,12 +256,13 @@ export function diskAccess(options: DiskAccessOptions): DiskAccess {
     // A file that could only be read when it was opened may be writable by now.
     if (current?.isWritable === false && mayTry(writes)) release(current);
     const named = async (io: FileIo): Promise<T> => {
-      const first = new Uint8Array(1);
+      const first = new Uint8Array(4);
       if ((await io.links()) === 0)
         throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was removed or replaced');
       await io.read(first, 0);
       // What is written behind a header that is gone would serve nobody who opens the file.
-      if (first[0] === 0) throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was emptied');
+      if (!hasMagic(first))
+        throw new ClorthoError('CLORTHO_CONFLICT', 'the cache file was emptied or overwritten');
       return task(io);
     };
     return writes.places.run(() => attempt(writes, named, refuseReadOnly, verdict));

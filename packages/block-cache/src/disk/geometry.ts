@@ -81,3 +81,8 @@ export function isFileHeader(bytes: Uint8Array): boolean {
     view.getUint32(4, true) === checksum(bytes.subarray(8, HEADER_FIELDS_BYTES))
   );
 }
+
+/** Tells whether the first four bytes of a file are those of a header. */
+export function hasMagic(first: Uint8Array): boolean {
+  return new DataView(first.buffer, first.byteOffset, first.length).getUint32(0, true) === MAGIC;
+}

@@ -20,7 +20,7 @@
  * The tag of a new page chooses among ways that are as good, and where the hand begins. Processes take no locks: from way 0 on, they would choose the same ones in step.
  *
  * A way that the disk failed to write keeps uses without a tag. So it is passed over until the hand took them away, as from
- * the others: a bad spot, or a hole that a full disk has no room for, is tried again after a few rounds.
+ * the others: a bad spot, or a hole that a full disk has no room for, is tried again after a few rounds, or after ten minutes by warming that finds no other.
  *
  * Invariants:
  * - A way that is being written has no tag and is taken by nobody else.
@@ -219,7 +219,8 @@ function want({ wantedUntil, spent, clock }: PageSet, way: number): void {
   wantedUntil[way] = clock.monotonic() / 1000 + WANTED_SECONDS;
 }
 
-function unwantedWay({ tags, wantedUntil, clock }: PageSet, tag: number): number {
+function unwantedWay(set: PageSet, tag: number): number {
+  const { tags, wantedUntil, clock } = set;
   let found = -1;
   let earliest = Math.floor(clock.monotonic() / 1000) + 1;
   for (let step = 0; step < tags.length; step += 1) {
@@ -227,7 +228,15 @@ function unwantedWay({ tags, wantedUntil, clock }: PageSet, tag: number): number
     const until = wantedUntil[way] as number;
     if (tags[way] !== 0 && until < earliest) [found, earliest] = [way, until];
   }
-  return found;
+  return found < 0 ? forgivenWay(set) : found;
+}
+
+/** Returns a way that the disk has failed to write long ago: warming does not move the hand. */
+function forgivenWay({ tags, taken, uses, wantedUntil, clock }: PageSet): number {
+  const now = clock.monotonic() / 1000;
+  return uses.findIndex(
+    (count, way) => count > 0 && tags[way] === 0 && taken[way] === 0 && (wantedUntil[way] as number) <= now,
+  );
 }
 
 function take(set: PageSet, way: number): TakenWay {

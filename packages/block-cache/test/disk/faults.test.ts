@@ -122,6 +122,17 @@ describe('a full disk', () => {
     expect(written.size).toBeGreaterThan(40);
   });
 
+  it('leaves the places that it had no room for to warming, after a while', async () => {
+    const { cache, files, clock } = await opened(4, { failuresMax: 100 });
+    files.fault = failing('ENOSPC', 'write');
+    expect(await cache.put(other, 0, bytesOf(other, 0, other.bytes))).toBe(0);
+    files.fault = () => undefined;
+    clock.ms += 60_000;
+    expect(await cache.warm(object, fetchOf(object).fetch)).toBe(0);
+    clock.ms += 600_000;
+    expect(await cache.warm(object, fetchOf(object).fetch)).toBe(object.bytes);
+  });
+
   it('does not fetch more than it is asked for while nothing is kept', async () => {
     const { cache, files } = await opened(16, { failuresMax: 1 });
     files.fault = failing('ENOSPC', 'write');

@@ -115,14 +115,17 @@ describe('other settings', () => {
 });
 
 describe('on a real file system', () => {
-  it('a file that is emptied is told of once, and made anew', async () => {
+  it.each([
+    ['emptied', ''],
+    ['overwritten', 'something else'],
+  ])('a file that is %s is told of once, and made anew', async (_, content) => {
     const directory = await mkdtemp(join(tmpdir(), 'clortho-disk-cache-'));
     const kinds: string[] = [];
     const clock = new ManualClock();
     const options = { directory, bytesMax: budgetOf(16), pageBytes: PAGE, clock };
     await using cache = await openDiskCache({ ...options, onEvent: ({ kind }) => kinds.push(kind) });
     await cache.put(object, 0, all);
-    await writeFile(join(directory, 'pages.clortho-cache'), '');
+    await writeFile(join(directory, 'pages.clortho-cache'), content);
     for (let round = 0; round < 3; round += 1) {
       expectBytes(await cache.read(object, 0, 10, fetchOf(object).fetch), bytesOf(object, 0, 10));
       await cache.settled();

@@ -6,7 +6,7 @@
  *                                     └─ no room, or failed ──▶ once more, when the files that they replace have left the disk
  *
  * Invariants:
- * - A file has two rounds at most, and none once it has been replaced; one that is in memory as a whole is left at that.
+ * - A file has two rounds at most, unless the disk has been off since, and none once it has been replaced; one that is in memory as a whole is left at that.
  * - Rounds overlap: the files of a commit wait neither for those of a large merge nor for a request that hangs.
  * - A look costs nothing for a tier that has not changed.
  * - On disk, a range that fits is never so long idle that warming takes its room, as long as the view is refreshed.
@@ -62,6 +62,7 @@ export class RangeFollower {
   /** In the order of their times. */
   #again: ListedPart[] = [];
   #protectedMs: number;
+  #wasDiskOff = false;
   /** Of any other family than a log, it gives nothing up. */
   readonly #end: LogEnd;
 
@@ -84,6 +85,7 @@ export class RangeFollower {
     const rounds = new Set<Promise<void>>();
     for (;;) {
       const { view } = this.#keeper;
+      this.#watchDisk();
       const parts = [...this.#newParts(), ...this.#takeDue()];
       if (parts.length > 0 || this.#isProtectionDue()) {
         const round: Promise<void> = this.#round(parts, signal).then(() => void rounds.delete(round));
@@ -95,6 +97,13 @@ export class RangeFollower {
       await Promise.race(rounds.size < ROUNDS_MAX ? [...rounds, undefined] : rounds);
       if (rounds.size + this.#again.length === 0) await this.#keeper.viewOtherThan(view, signal);
     }
+  }
+
+  /** A disk that is back has missed files, or has lost all: the range is looked at as if it were new. */
+  #watchDisk(): void {
+    const isOff = isDiskOff(this.#context.tables);
+    if (this.#wasDiskOff && !isOff) this.#seen.clear();
+    this.#wasDiskOff = isOff;
   }
 
   #newParts(): ListedPart[] {

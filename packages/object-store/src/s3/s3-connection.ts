@@ -16,6 +16,7 @@ import {
   abortWaitsForKeys,
   type Clock,
   checkDescriptors,
+  closeLostConnections,
   credentialsOption,
   endTricklingAnswers,
   isError,
@@ -34,7 +35,7 @@ import { type Lane, NO_GET, places } from '../backend/places.ts';
 import { digestInTurns } from './digests-in-turns.ts';
 import { RangeGets } from './range-gets.ts';
 import { type S3Place, s3Error } from './s3-error.ts';
-import { isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
+import { isMistimed, isRepeatable, isUnreachable, refusesCredentials } from './s3-failure.ts';
 import { S3_RETRY_DEFAULT, type S3ObjectStoreOptions } from './s3-options.ts';
 import { allowSlowUploads } from './slow-uploads.ts';
 import { endStragglers } from './stragglers.ts';
@@ -108,18 +109,23 @@ export function s3Connection(options: S3ObjectStoreOptions): S3Connection {
       const requestOptions = sendOptions(signal);
       let unreachable = 0;
       let renewals = 0;
+      let clockMovedMs = 0;
       const repeats = (error: unknown): RetryVerdict => {
         if (signal?.aborted === true) return false;
         if (looksUpKeys && refusesCredentials(error) && renewals++ === 0) return true;
+        if (isMistimed(error, clockMovedMs)) return true;
         if (isUnreachable(error)) unreachable += 1;
         return unreachable < UNREACHABLE_ATTEMPTS_MAX && isRepeatable(error);
       };
       const send = (): Promise<T> =>
         s3.use(async (loaded) => {
+          const { config } = loaded.client;
+          const offsetBefore = config.systemClockOffset;
           try {
             return await attempt({ ...loaded, options: requestOptions });
           } finally {
-            systemClockOffset = loaded.client.config.systemClockOffset;
+            systemClockOffset = config.systemClockOffset;
+            clockMovedMs = systemClockOffset - offsetBefore;
           }
         });
       let queuedMs: number | undefined;
@@ -196,6 +202,7 @@ async function openClient(
     endStragglers(client.config.requestHandler, requestTimeoutMs, systemClock);
   allowSlowUploads(client.config.requestHandler, requestTimeoutMs);
   endTricklingAnswers(client.config.requestHandler, requestTimeoutMs);
+  closeLostConnections(client.config.requestHandler);
   // A blob may be a page, but a range of it is a 206.
   refuseProxyPages(
     client.config.requestHandler,

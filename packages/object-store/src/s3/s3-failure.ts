@@ -76,6 +76,9 @@ const UNSERVED = new Set([
 ]);
 const REPEATED = new Set([...UNSERVED, 'InternalError', 'ServiceUnavailable', 'RequestTimeout']);
 
+/** Services refuse what is five minutes off, or fifteen. */
+const SKEW_MS_MIN = 4 * 60_000;
+
 const CREDENTIALS = new Set([
   'TokenRefreshRequired',
   'InvalidAccessKeyId',
@@ -120,8 +123,7 @@ export function isUnreachable(error: unknown): boolean {
 export function isRepeatable(error: unknown): RetryVerdict {
   const status = statusOf(error);
   if (THROTTLED.has(codeOf(error)) || status === 429) return 'throttled';
-  if (isUnreachable(error) || isInterrupted(error) || REPEATED.has(codeOf(error)) || isMistimed(error))
-    return true;
+  if (isUnreachable(error) || isInterrupted(error) || REPEATED.has(codeOf(error))) return true;
   return mayFindKeysSoon(error) || (status !== undefined && status >= 500 && status !== 501);
 }
 
@@ -137,10 +139,9 @@ function isUntold(error: unknown): boolean {
   return (status === 403 || status === 400) && (error as { Code?: unknown }).Code === undefined;
 }
 
-/** Tells whether a HEAD was refused, for its time perhaps: the clock of this machine is minutes off, which the next client knows. */
-function isMistimed(error: unknown): boolean {
-  const { $metadata } = error as { $metadata?: { clockSkewCorrected?: boolean } };
-  return isUntold(error) && $metadata?.clockSkewCorrected === true;
+/** Tells whether a HEAD was refused, for its time perhaps: the clock of this machine is off by minutes more or less than it was signed with, which the next client knows. */
+export function isMistimed(error: unknown, clockMovedMs: number): boolean {
+  return isUntold(error) && Math.abs(clockMovedMs) >= SKEW_MS_MIN;
 }
 
 /** Tells whether a write that failed like this may have taken effect, or still will. */

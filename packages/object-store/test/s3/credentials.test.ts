@@ -121,3 +121,18 @@ test('a clock that is far off is no matter of keys, whatever is asked first', as
   }
   await server.close();
 });
+
+test('nor is one that is set right again', async () => {
+  let offMicroseconds = 40 * 60e6;
+  const server = await startS3Server({
+    clock: { ...systemClock, now: () => systemClock.now() + offMicroseconds },
+  });
+  const { endpoint, accessKeyId, secretAccessKey } = server;
+  const options = { bucket: 'late', endpoint, credentials: { accessKeyId, secretAccessKey } };
+  await createBucket(options);
+  const store = s3ObjectStore(options);
+  for (offMicroseconds of [offMicroseconds, 0])
+    expect(await Promise.all([store.head('a'), store.head('b')])).toEqual([undefined, undefined]);
+  await store.close();
+  await server.close();
+});

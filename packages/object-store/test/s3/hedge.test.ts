@@ -134,6 +134,23 @@ test('when everything is slow, hedges stay a tenth of the requests', async () =>
   expect(counters.hedges).toBeLessThanOrEqual(50);
 });
 
+test('requests that were slow for a while do not put off the hedges of long afterwards', async () => {
+  const { clock, hedged } = await warmHedge(100);
+  for (const ms of [5000, 20])
+    for (let index = 0; index < 16; index += 1) {
+      const run = hedged.run(undefined, taking(clock, ms));
+      await clock.advance(ms);
+      await run;
+    }
+  const { calls, send } = held();
+  const run = hedged.run(undefined, send);
+  await clock.advance(79);
+  expect(calls.length).toBe(1);
+  await clock.advance(2);
+  calls[1]?.answer('second');
+  expect(await run).toBe('second');
+});
+
 test('the time in a queue is no reason for a hedge, now or later, nor against one', async () => {
   const { clock, counters, hedged } = await warmHedge(100);
   const burst = Array.from({ length: 300 }, () => hedged.run(undefined, taking(clock, 20, 5000)));
