@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { open, type Store, type Tuning } from '../src/index.ts';
 import { codeOf, rowsOf } from './support/answers.ts';
 import { hookedObjects, hookedRegisters, newBackends, newGate, objectKeys } from './support/backends.ts';
+import { putAlone } from './support/put-alone.ts';
 
 const tuning: Tuning = { threads: 0, deltaRuns: 3, runsSoft: 8, runsHard: 16 };
 const LOG_WINDOW_MS = 10_000;
@@ -110,7 +111,7 @@ describe('writes to a place where compaction has fallen behind', () => {
     const again = store.put('again', 'v').catch(() => store.put('again', 'v'));
     const puts = [
       codeOf(() => store.put('refused', 'v')),
-      codeOf(() => store.put('one of its own', 'v', { ifAbsent: true })),
+      codeOf(() => putAlone(store, 'one of its own')),
       codeOf(() => store.put('behind them', 'v', { family: 'other' })),
       codeOf(() => store.put('refused as well', 'v')),
     ];
@@ -151,7 +152,7 @@ describe('writes to a place where compaction has fallen behind', () => {
     const { store, clock } = await storeWith(() => gate.wait());
     await write(store, clock, 16, 100);
     const again = store.put('again', 'v').catch(() => store.put('again', 'v'));
-    const others = ['a', 'b', 'c'].map((key) => store.put(key, 'v', { family: 'other', ifAbsent: true }));
+    const others = ['a', 'b', 'c'].map((key) => putAlone(store, key, { family: 'other' }));
     expect(await isDoneWithin(clock, Promise.all(others), 31_000)).toBe(true);
     gate.open();
     expect(await rowsOf(store.scan({ family: 'other' }))).toEqual(['a=v', 'b=v', 'c=v']);
@@ -263,9 +264,10 @@ describe('writes to a place where compaction has fallen behind', () => {
   });
 
   it.each([
-    ['small commits', 1, {}],
-    ['commits of their own, several on their way', 4, { ifAbsent: true }],
-  ])('leave no more than eleven runs, those in the head included: %s', async (_, callers, options) => {
+    ['small commits', 1, (store: Store, key: string) => store.put(key, 'v')],
+    ['commits of their own, several on their way', 4, putAlone],
+    ['commits with conditions', 4, (store: Store, key: string) => store.put(key, 'v', { ifAbsent: true })],
+  ])('leave no more than eleven runs, those in the head included: %s', async (_, callers, put) => {
     const [clock, backends, gate] = [virtualClock(), newBackends(), newGate()];
     // Before a merge begins, it is looked up what snapshots hold.
     const registers = hookedRegisters(backends.registers, (call) =>
@@ -276,7 +278,7 @@ describe('writes to a place where compaction has fallen behind', () => {
     await write(store, clock, 9, 0);
     const rest = Promise.all(
       Array.from({ length: callers }, async (_, caller) => {
-        for (let index = 0; index < 8; index += 1) await store.put(`${caller}/${index}`, 'v', options);
+        for (let index = 0; index < 8; index += 1) await put(store, `${caller}/${index}`);
       }),
     );
     expect(await isDoneWithin(clock, rest, 1000)).toBe(false);
@@ -300,7 +302,7 @@ describe('writes to a place where compaction has fallen behind', () => {
     const store = await open('memory:', { ...backends, registers, clock, tuning: own, refreshMs: 1e9 });
     await write(store, clock, 7, 0);
     isSlow = true;
-    const alone = (key: string): Promise<unknown> => store.put(key, 'v', { ifAbsent: true });
+    const alone = (key: string): Promise<unknown> => putAlone(store, key);
     const rest = Promise.all([store.put('shared', 'v'), ...['a', 'b', 'c', 'd'].map(alone)]);
     await isDoneWithin(clock, rest, 100);
     swaps.open();

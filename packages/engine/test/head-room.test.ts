@@ -14,6 +14,7 @@ import { HeadRoom } from '../src/commit/head-room.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { type Backends, hookedRegisters, newBackends, newGate, objectKeys } from './support/backends.ts';
+import { putAlone } from './support/put-alone.ts';
 
 const quiet: OpenOptions = {
   compaction: 'manual',
@@ -34,10 +35,7 @@ it('stay within their limit, whoever writes at the same time', async () => {
   ];
   await stores[0]?.put('first', 'has an object');
   const writes = stores.flatMap((store, one) =>
-    Array.from({ length: 12 }, (_, index) =>
-      // With a condition, each is a commit of its own, and several are on their way.
-      store.put(`${one}/${index}`, randomBytes(900), { ifAbsent: true }),
-    ),
+    Array.from({ length: 12 }, (_, index) => putAlone(store, `${one}/${index}`, { value: randomBytes(900) })),
   );
   await Promise.all(writes);
   expect(await headBytes(backends)).toBeLessThan(4000 + 5120);

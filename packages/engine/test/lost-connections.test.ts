@@ -62,7 +62,7 @@ const SERVICES = {
     await createTable({ ...options, endpoint: server.endpoint });
     const registers = dynamoDbRegisterStore({ ...options, endpoint: line.endpoint });
     onTestFinished(() => registers.close().then(() => server.close()));
-    const ask: Ask = (signal) => registers.read(['absent'], { signal });
+    const ask: Ask = (signal) => registers.read(['absent'], { signal }).then(([one]) => one);
     return { line, ask };
   },
 };

@@ -8,6 +8,7 @@ import { open, type Store } from '../src/index.ts';
 import { SharedRounds } from '../src/shared-rounds.ts';
 import { codeOf, text } from './support/answers.ts';
 import { type Gate, hookedRegisters, newBackends, newGate } from './support/backends.ts';
+import { putAlone } from './support/put-alone.ts';
 import { withTime } from './support/with-time.ts';
 
 it('every caller is served by the first round that begins after it has asked, unless it gives up before', async () => {
@@ -187,8 +188,8 @@ it.each([0, 1, 2, 3, 4, 5, 6])(
     const store = await open('memory:', { ...backends, registers, compaction: 'manual' });
     const abort = new AbortController();
     let done = 0;
-    const puts = 'abcd'.split('').map((key) => store.put(key, 'v', { ifAbsent: true }));
-    const last = codeOf(() => store.put('e', 'v', { ifAbsent: true, signal: abort.signal }));
+    const puts = 'abcd'.split('').map((key) => putAlone(store, key));
+    const last = codeOf(() => putAlone(store, 'e', { signal: abort.signal }));
     const counted = puts.map((put) => put.then(() => (done += 1)));
     await puts[0];
     for (let tick = 0; tick < ticks; tick += 1) await Promise.resolve();

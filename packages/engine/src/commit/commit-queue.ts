@@ -5,11 +5,12 @@
  *
  * Invariants:
  * - Accepted bytes are bounded: beyond the limit `submit` waits, and no later batch overtakes one that does.
- * - Batches that name their timestamp or carry conditions are a group of their own.
+ * - Batches that name their timestamp, and transactions, are a group of their own. Those with conditions share one as `group-keys.ts` says.
  */
 import { abortable, type Budget, budget } from '@clortho/base';
 import type { WriteResult } from '../api.ts';
-import { type CommitRequest, isAborted, notCommitted, Pending, withoutAborted } from './pending.ts';
+import { GroupKeys } from './group-keys.ts';
+import { type CommitRequest, isAborted, notCommitted, Pending, stillWanted } from './pending.ts';
 
 /** The bytes after which a group takes no further batch. */
 const GROUP_BYTES_MAX = 32 * 1024 * 1024;
@@ -59,8 +60,10 @@ export class CommitQueue {
 
   /** Returns the batches of which the next group is made, and drops those that were given up. */
   next(): readonly Pending[] {
-    this.#dropAborted();
-    return this.#queue[0]?.isLetThrough === true
+    if (this.#aborts > 0) this.#dropAborted();
+    const [first] = this.#queue;
+    if (first?.isAlone === true) return [first];
+    return first?.isLetThrough === true
       ? this.#queue.filter(({ isLetThrough }) => isLetThrough)
       : this.#queue;
   }
@@ -68,12 +71,13 @@ export class CommitQueue {
   /** Takes what waits, up to the size of a group. */
   takeGroup(): Pending[] {
     const group: Pending[] = [];
+    const keys = new GroupKeys();
     let bytes = 0;
     const isLetThrough = this.#queue[0]?.isLetThrough;
     for (const pending of this.#queue) {
       const { batch } = pending;
       if (group.length > 0 && (pending.isAlone || bytes + batch.bytes > GROUP_BYTES_MAX)) break;
-      if (pending.isLetThrough !== isLetThrough) break;
+      if (pending.isLetThrough !== isLetThrough || !(pending.isAlone || keys.admits(batch))) break;
       bytes += batch.bytes;
       group.push(pending);
       if (pending.isLast || pending.isAlone) break;
@@ -134,7 +138,7 @@ export class CommitQueue {
     this.#aborts = 0;
     const aborted = this.#queue.filter(isAborted);
     if (aborted.length === 0) return;
-    this.#queue = withoutAborted(this.#queue);
+    this.#queue = stillWanted(this.#queue);
     // Lets those in who wait for room, behind the others.
     this.release(aborted);
   }

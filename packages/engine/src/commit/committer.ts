@@ -24,8 +24,16 @@ import { Answers } from './answers.ts';
 import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';
 import { CatchUp } from './catch-up.ts';
 import { CommitQueue } from './commit-queue.ts';
+import { askConditions, sharesConditions } from './condition.ts';
 import type { EncodedRows } from './encode-rows.ts';
-import { type CommitRequest, isWaitedFor, notCommitted, type Pending, withoutAborted } from './pending.ts';
+import {
+  type CommitRequest,
+  isWaitedFor,
+  isWanted,
+  notCommitted,
+  type Pending,
+  stillWanted,
+} from './pending.ts';
 import { Swapper, type SwapperContext, shardsOf } from './swapper.ts';
 import { type Upload, Uploader, type UploaderContext } from './uploader.ts';
 
@@ -134,6 +142,7 @@ export class Committer {
     if (!(await this.#passPressure())) return;
     const group = this.#queue.takeGroup();
     const beganMs = this.#clock.monotonic();
+    if (sharesConditions(group)) await this.#dropBroken(group);
     const files = await this.#encodeGroup(group);
     if (files !== undefined) {
       const uploaded = this.#uploader.upload(files);
@@ -187,6 +196,16 @@ export class Committer {
     }
   }
 
+  /** Takes those out of a group whose conditions do not hold after the commits before it: at its swap, each would have the others make their files again. */
+  async #dropBroken(group: Pending[]): Promise<void> {
+    this.#underway.add(group);
+    await this.#committing;
+    await askConditions(group, this.#context.keeper.view, this.#clock.now());
+    this.#queue.release(group.filter((pending) => !isWanted(pending)));
+    group.splice(0, group.length, ...stillWanted(group));
+    if (group.length === 0) this.#underway.delete(group);
+  }
+
   /**
    * Returns the files of a group, which is under way then. `undefined` if there are none to commit: an operand that its operator
    * refuses, or rows that a collector or the format does, fail their own batch, so the others go back to be committed as two
@@ -227,7 +246,7 @@ export class Committer {
       races = lost;
       if (lost > RACES_AT_ONCE) catchUp ??= new CatchUp();
       for (; ; await keeper.refresh()) {
-        left = withoutAborted(group);
+        left = stillWanted(group);
         for (const pending of left) pending.isSent = true;
         if (left.length < group.length) return undefined;
         uploads = await this.#uploader.fit(group, uploads, keeper.view);
@@ -236,7 +255,7 @@ export class Committer {
         if (result === undefined) {
           // Nothing is on its way: who has given up meanwhile, or does before the next attempt, is told at once.
           for (const pending of group) pending.isSent = false;
-          left = withoutAborted(group);
+          left = stillWanted(group);
           return left.length === 0 ? undefined : LOST;
         }
         for (const { batch } of group) batch.done();
@@ -260,7 +279,7 @@ export class Committer {
     }
   }
 
-  /** Commits what aborts have left of a group; never rejects. Rows may meet now that did not before: if they are refused, in halves. */
+  /** Commits what aborts and conditions have left of a group; never rejects. Rows may meet now that did not before: if they are refused, in halves. */
   async #commitRest(rest: readonly Pending[], beganMs: number): Promise<void> {
     const encoded = this.#uploader.encode(rest);
     const isRefused = await encoded.then(

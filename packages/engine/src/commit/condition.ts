@@ -7,15 +7,20 @@
  * - A condition fails by a state that the store has had since the call, never by an older view.
  */
 import { ClorthoError } from '@clortho/base';
+import type { Family } from '../catalog/family.ts';
 import type { Expectation } from '../input/batch.ts';
 import { overlapping } from '../overlapping.ts';
 import { GETS_IN_FLIGHT_MAX } from '../read/lookup-groups.ts';
 import type { Reader } from '../read/reader.ts';
+import { mayExpire } from '../read/time-of-read.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
+import type { Pending } from './pending.ts';
 
 /** Of a batch with so many conditions at most, they are read early. */
-const EARLY_MAX = 8;
+const EARLY_MAX = 64;
+/** So many keys are read together: the first condition that does not hold saves the rest. */
+const KEYS_AT_ONCE = 4096;
 
 /**
  * Throws `CLORTHO_CONFLICT` unless what it stands for holds on `view`, or may hold once `view` is replaced. `timestamp` is that of the commit:
@@ -31,11 +36,17 @@ export function conditionOf(
   signal: AbortSignal | undefined,
 ): Condition | undefined {
   if (expectations.length === 0) return undefined;
-  // Conditions are asked one after the other: one refresh serves all that wait.
+  // One refresh serves all that wait.
   const refreshed = keeper.refreshLater();
+  const isLasting = !expectations.some(({ family }) => mayExpire(family));
+  let heldOn: StoreView | undefined;
   return async (view, timestamp) => {
+    if (view === heldOn) return;
     const reader = readerAt(timestamp);
-    if ((await findBroken(expectations, reader, view, signal)) === undefined) return;
+    if ((await findBroken(expectations, reader, view, signal)) === undefined) {
+      if (isLasting) heldOn = view;
+      return;
+    }
     // If the condition holds by now, the swap on top of `view` is lost, and the condition is asked again.
     const broken = await findBroken(expectations, reader, await refreshed(), signal);
     if (broken === undefined) return;
@@ -43,6 +54,30 @@ export function conditionOf(
     const facts = `family=${family} found=${found ?? 'absent'} expected=${expected ?? 'absent'}`;
     throw new ClorthoError('CLORTHO_CONFLICT', `the condition of a put does not hold: ${facts}`);
   };
+}
+
+/** Tells whether a group has conditions of batches that need not be alone. */
+export function sharesConditions(group: readonly Pending[]): boolean {
+  return group.some(({ condition, isAlone }) => condition !== undefined && !isAlone);
+}
+
+/** Returns what is asked before the swap of a group, if anything is. Of several batches, see {@link askConditions}. */
+export function conditionOfGroup(group: readonly Pending[]): Condition | undefined {
+  if (group.length === 1) return group[0]?.condition;
+  return sharesConditions(group) ? (view, timestamp) => askConditions(group, view, timestamp) : undefined;
+}
+
+/** Asks the conditions of a group side by side; what one throws refuses its batch alone. Never rejects. */
+export function askConditions(group: readonly Pending[], view: StoreView, timestamp: number): Promise<void> {
+  return overlapping(group.length, GETS_IN_FLIGHT_MAX, (index) => {
+    const pending = group[index] as Pending;
+    const { condition, context } = pending;
+    if (condition === undefined) return undefined;
+    return context.runInAsyncScope(condition, undefined, view, timestamp).catch((error: unknown) => {
+      pending.isRefused = true;
+      pending.reject(error);
+    });
+  });
 }
 
 /** Begins to load what the condition of a batch will read, which has to wait for others: else each would make its requests in its turn. */
@@ -55,8 +90,7 @@ export function readEarly(
   // Many overlap by themselves.
   if (expectations.length > EARLY_MAX) return;
   // The condition is told what is wrong with a file.
-  for (const { family, key } of expectations)
-    reader.versionIn(view, family, key, signal).catch(() => undefined);
+  findBroken(expectations, reader, view, signal).catch(() => undefined);
 }
 
 interface Broken {
@@ -72,10 +106,22 @@ async function findBroken(
   signal: AbortSignal | undefined,
 ): Promise<Broken | undefined> {
   let broken: Broken | undefined;
-  await overlapping(expectations.length, GETS_IN_FLIGHT_MAX, async (index) => {
-    const { family, key, version } = expectations[index] as Expectation;
-    const found = broken === undefined ? await reader.versionIn(view, family, key, signal) : version;
-    if (found !== version) broken ??= { family: family.record.name, expected: version, found };
-  });
+  for (let first = 0; first < expectations.length && broken === undefined; first += KEYS_AT_ONCE) {
+    const some = expectations.slice(first, first + KEYS_AT_ONCE);
+    const families = [...new Set(some.map(({ family }) => family))];
+    await overlapping(families.length, GETS_IN_FLIGHT_MAX, async (index) => {
+      const family = families[index] as Family;
+      const own = some.filter((expectation) => expectation.family === family);
+      const found = await reader.manyIn(
+        view,
+        family,
+        own.map(({ key }) => key),
+        ({ timestamp }) => timestamp,
+        signal,
+      );
+      const at = own.findIndex(({ version }, place) => version !== found[place]);
+      if (at >= 0) broken ??= { family: family.record.name, expected: own[at]?.version, found: found[at] };
+    });
+  }
   return broken;
 }

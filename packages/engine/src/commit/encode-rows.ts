@@ -1,5 +1,5 @@
 /** From reduced row sets to the bytes of L0 SSTs, and the edit entries that place them. */
-import { type Clock, copyInTurns, Pace, type Random, type Steps } from '@clortho/base';
+import { type Clock, copyInTurns, eachInSteps, Pace, type Random, type Steps } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { BlockEncoder, NEVER, type RowKind, SstWriter } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
@@ -98,7 +98,10 @@ export class RowEncoder {
         if (pace.isDue()) await pace.pause();
       }
     }
-    for (const { start, end } of rangeDeletes) writer.addRangeDelete({ start, end, timestamp: 0 });
+    if (rangeDeletes.length > 0)
+      await pace.run(
+        eachInSteps(rangeDeletes, ({ start, end }) => writer.addRangeDelete({ start, end, timestamp: 0 })),
+      );
     const summary = writer.finish();
     this.#shrinkage.set(family, summary.bytes / expectedBytes);
     const tree = { family: family.record.number, tier: 'delta', level: 0, run: 0, uniform: true } as const;

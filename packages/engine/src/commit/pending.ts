@@ -5,6 +5,7 @@ import { type AsyncContext, callersContext } from '../async-context.ts';
 import type { ParsedBatch } from '../input/batch.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { Condition } from './condition.ts';
+import { isTooLargeToShare } from './group-keys.ts';
 
 /** What a batch asks of its commit. */
 export interface CommitRequest {
@@ -36,6 +37,8 @@ export class Pending implements CommitRequest {
   isLetThrough = false;
   /** Once it is part of what is sent, only the outcome can tell its caller. */
   isSent = false;
+  /** Its caller was told that its condition does not hold, or could not be read. */
+  isRefused = false;
 
   /** `resolve` and `reject` tell its caller. */
   constructor(request: CommitRequest, resolve: Pending['resolve'], reject: Pending['reject']) {
@@ -44,7 +47,10 @@ export class Pending implements CommitRequest {
     this.reads = request.reads;
     this.condition = request.condition;
     this.signal = request.signal;
-    this.isAlone = request.timestamp !== undefined || request.condition !== undefined;
+    this.isAlone =
+      request.timestamp !== undefined ||
+      request.reads !== undefined ||
+      (request.condition !== undefined && isTooLargeToShare(request.batch));
     this.resolve = resolve;
     this.reject = reject;
   }
@@ -52,13 +58,18 @@ export class Pending implements CommitRequest {
 
 /** Tells whether the caller of a batch was told nothing yet: an abort counts until the batch is sent. */
 export function isWaitedFor(pending: Pending): boolean {
-  return pending.isSent || !isAborted(pending);
+  return !pending.isRefused && (pending.isSent || !isAborted(pending));
 }
 
-/** Returns the batches that still want to be committed; the others are told that they were aborted. */
-export function withoutAborted(group: readonly Pending[]): Pending[] {
+/** Returns the batches that still want to be committed; those that were aborted are told so. */
+export function stillWanted(group: readonly Pending[]): Pending[] {
   for (const { signal, reject } of group) if (signal?.aborted) reject(abortReason(signal));
-  return group.filter((pending) => !isAborted(pending));
+  return group.filter(isWanted);
+}
+
+/** Tells whether a batch is still to be committed. */
+export function isWanted(pending: Pending): boolean {
+  return !pending.isRefused && !isAborted(pending);
 }
 
 /** Tells whether the caller of a batch has given up. */

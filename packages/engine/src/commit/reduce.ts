@@ -12,7 +12,7 @@
  * - Range deletes that overlap become one: at most one of a commit covers a key.
  * - Rows are numbers: their bytes stay where they were gathered.
  */
-import { compareBytes, compareSlices, type Steps } from '@clortho/base';
+import { compareBytes, compareSlices, eachInSteps, partitionPoint, type Steps } from '@clortho/base';
 import { mergeValues } from '@clortho/compaction';
 import type { ShardMap } from '@clortho/manifest';
 import {
@@ -22,7 +22,7 @@ import {
   RangeDeleteIndex,
   type RowKind,
   sortKeySlicesInSteps,
-  sortKeys,
+  sortKeysInSteps,
 } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { ParsedBatch } from '../input/batch.ts';
@@ -62,21 +62,24 @@ const STEP_OPERATIONS = 4096;
 /** Comes to the row sets of batches, by shard and family number. Empty ones are left out. Throws what a merge operator throws. */
 export function* reduceBatches(batches: readonly ParsedBatch[], map: ShardMap): Steps<RowSet[]> {
   const sets: RowSet[] = [];
-  for (const columns of gatherColumns(batches)) sets.push(...cutAtShards(yield* reduceColumns(columns), map));
+  for (const columns of gatherColumns(batches)) {
+    const ranges = columns.ranges.length < 2 ? columns.ranges : yield* joined(columns.ranges);
+    sets.push(...cutAtShards(yield* reduceColumns(columns), ranges, map));
+  }
   return sets.sort(
     (left, right) => left.shard - right.shard || left.family.record.number - right.family.record.number,
   );
 }
 
-function cutAtShards(rows: ReducedRows, map: ShardMap): RowSet[] {
+/** `ranges` are disjoint and ascending. */
+function cutAtShards(rows: ReducedRows, ranges: readonly Bounds[], map: ShardMap): RowSet[] {
   const { family } = rows.columns;
-  const ranges = joined(rows.columns.ranges);
   const sets: RowSet[] = [];
   let start = 0;
   for (const [position, shard] of map.shards.entries()) {
     const split = map.splits[position];
     const end = split === undefined ? rows.order.length : firstRowFrom(rows, split);
-    const rangeDeletes = ranges.flatMap((range) => clippedTo(position, range, map));
+    const rangeDeletes = ranges.length === 0 ? ranges : clipped(ranges, map.splits[position - 1], split);
     if (start < end || rangeDeletes.length > 0) {
       const [order, kinds] = [rows.order.subarray(start, end), rows.kinds.subarray(start, end)];
       sets.push({ shard, family, rows: { ...rows, order, kinds }, rangeDeletes });
@@ -87,15 +90,15 @@ function cutAtShards(rows: ReducedRows, map: ShardMap): RowSet[] {
 }
 
 /** Returns disjoint ranges that cover the same keys, ascending. Those that only touch stay apart: compaction counts them for what they free. */
-function joined(ranges: readonly Bounds[]): readonly Bounds[] {
-  if (ranges.length < 2) return ranges;
+function* joined(ranges: readonly Bounds[]): Steps<readonly Bounds[]> {
   const all: { readonly start: Uint8Array; end: Uint8Array }[] = [];
-  for (const index of sortKeys(ranges.map(({ start }) => start))) {
+  const order = yield* sortKeysInSteps(ranges.map(({ start }) => start));
+  yield* eachInSteps(order, (index) => {
     const { start, end } = ranges[index] as Bounds;
     const last = all.at(-1);
     if (last === undefined || compareBytes(last.end, start) <= 0) all.push({ start, end });
     else if (compareBytes(last.end, end) < 0) last.end = end;
-  }
+  });
   return all;
 }
 
@@ -114,13 +117,22 @@ function firstRowFrom({ columns, order }: ReducedRows, bound: Uint8Array): numbe
   return low;
 }
 
-/** Returns the part of a range delete in the shard at `position`, if it has one. */
-function clippedTo(position: number, { start, end }: Bounds, map: ShardMap): Bounds[] {
-  const lower = map.splits[position - 1];
-  const upper = map.splits[position];
-  const from = lower !== undefined && compareBytes(lower, start) > 0 ? lower : start;
-  const to = upper !== undefined && compareBytes(upper, end) < 0 ? upper : end;
-  return compareBytes(from, to) < 0 ? [{ start: from, end: to }] : [];
+/** Returns the parts within `[lower, upper)` of ranges that are disjoint and ascending. */
+function clipped(
+  ranges: readonly Bounds[],
+  lower: Uint8Array | undefined,
+  upper: Uint8Array | undefined,
+): Bounds[] {
+  const within = ranges.slice(
+    lower && partitionPoint(ranges, ({ end }) => compareBytes(end, lower) <= 0),
+    upper && partitionPoint(ranges, ({ start }) => compareBytes(start, upper) < 0),
+  );
+  const [first] = within;
+  if (first && lower && compareBytes(first.start, lower) < 0) within[0] = { start: lower, end: first.end };
+  const last = within.at(-1);
+  if (last && upper && compareBytes(upper, last.end) < 0)
+    within[within.length - 1] = { start: last.start, end: upper };
+  return within;
 }
 
 /** Sorts the operations and folds those on the same key into one row; none if a range delete has the last word. */

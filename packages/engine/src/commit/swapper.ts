@@ -23,9 +23,9 @@ import type { KnownRows } from '../read/known-rows.ts';
 import { newestCommit, type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { CatchUp } from './catch-up.ts';
-import type { Condition } from './condition.ts';
+import { type Condition, conditionOfGroup } from './condition.ts';
 import type { HeadRoom } from './head-room.ts';
-import { notCommitted, type Pending } from './pending.ts';
+import { isWanted, notCommitted, type Pending } from './pending.ts';
 import { tellReaders } from './tell-readers.ts';
 import type { Upload } from './uploader.ts';
 
@@ -63,7 +63,7 @@ export class Swapper {
     return this.#committedBytes;
   }
 
-  /** Returns what the group gets, `undefined` if another change came first, or `behind` if `catchUp` wants its condition asked on a newer view. */
+  /** Returns what the group gets, `undefined` if another change came first or a batch has left it, or `behind` if `catchUp` wants its condition asked on a newer view. */
   async tryCommit(
     group: readonly Pending[],
     uploads: readonly Upload[],
@@ -72,7 +72,7 @@ export class Swapper {
   ): Promise<WriteResult | undefined | 'behind'> {
     const { keeper, manifest } = this.#context;
     const { view } = keeper;
-    const { condition } = group[0] as Pending;
+    const condition = conditionOfGroup(group);
     const shards = shardsOf(group, uploads, view);
     // A batch of range deletes over nothing changes nothing: it happens at the last commit.
     const isEmpty = uploads.length === 0;
@@ -81,7 +81,7 @@ export class Swapper {
       return keeper.inTurn(shards, () => this.#swap(group, uploads, token, keeper.view, undefined));
     }
     const beganMs = manifest.clock.monotonic();
-    const decided = await this.#decide(group[0] as Pending, condition, shards, view);
+    const decided = await this.#decide(group, condition, shards, view);
     if (decided === undefined) return undefined;
     if (catchUp?.goesOn(manifest.clock.monotonic() - beganMs) === true) return 'behind';
     if (isEmpty) return resultOf(newestCommit(view), {});
@@ -90,22 +90,23 @@ export class Swapper {
       if ([...shards].every((shard) => versionOf(newest, shard) === versionOf(view, shard)))
         return this.#swap(group, uploads, token, view, decided);
       // Now in its turn: other changes of this process, such as those of reads, may come first every time.
-      const again = await this.#decide(group[0] as Pending, condition, shards, newest);
+      const again = await this.#decide(group, condition, shards, newest);
       return again === undefined ? undefined : this.#swap(group, uploads, token, newest, again);
     });
   }
 
-  /** Returns a timestamp at which a condition holds on `view`; `undefined` if one of the shards is not there any more. */
+  /** Returns a timestamp at which a condition holds on `view`; `undefined` if one of the shards is not there any more, or a batch has left the group. */
   async #decide(
-    { reads, timestamp: named }: Pending,
+    group: readonly Pending[],
     condition: Condition,
     shards: ReadonlySet<number>,
     view: StoreView,
   ): Promise<number | undefined> {
     if ([...shards].some((shard) => stateOfShard(view, shard) === undefined)) return undefined;
+    const { reads, timestamp: named } = group[0] as Pending;
     const timestamp = this.#timestampFor(view, shards, reads !== undefined, named);
     await condition(view, timestamp);
-    return timestamp;
+    return group.length === 1 || group.every(isWanted) ? timestamp : undefined;
   }
 
   /** Puts a group on top of `view`, in its turn, at the timestamp for which its condition holds, if it has one. */

@@ -264,8 +264,8 @@ export class KnownRows implements RowShareholder {
       const file = files.delta[at] as FileEntry;
       if (file.maxTimestamp <= until || !holdsKey(file, key)) continue;
       mayBeDeleted ||= file.rangeDeletes > 0;
-      if (at >= passed && this.#tables.get(file)?.mayContain(hash.low | 0, hash.high | 0) !== false)
-        return false;
+      if (at < passed || file.rows === 0) continue;
+      if (this.#tables.get(file)?.mayContain(hash.low | 0, hash.high | 0) !== false) return false;
     }
     return !mayBeDeleted || deletedUpTo(this.#tables, files.delta, key) <= until;
   }

@@ -154,22 +154,24 @@ export class Reader {
     });
   }
 
-  /** As {@link Reader.rowIn}, of keys that do not change any more; what they need is loaded by file and block. */
-  async manyIn(
+  /** As {@link Reader.rowIn}, of keys that do not change any more; what they need is loaded by file and block. Returns what `keep` does of each version. */
+  async manyIn<T>(
     view: StoreView,
     family: Family,
     keys: readonly Uint8Array[],
+    keep: (version: FoundVersion) => T,
     signal?: AbortSignal,
-  ): Promise<(FoundVersion | undefined)[]> {
+  ): Promise<(T | undefined)[]> {
     const turn = this.#context.turns.wait(1);
     if (turn !== undefined) await abortable(turn, signal);
     const now = this.#nowOf(family);
     return this.#restarting(view, signal, async (known) => {
-      const found = new Array<FoundVersion | undefined>(keys.length);
-      await new Lookups(found, resolvingTo(toVersion), this.#context, signal).run(keys, (key, place) => {
+      const found = new Array<T | undefined>(keys.length);
+      const conclude = resolvingTo((resolved) => keep(toVersion(resolved)));
+      await new Lookups(found, conclude, this.#context, signal).run(keys, (key, place) => {
         const version = this.#points.version(stateOf(known, key), family, key, now);
         if (version instanceof LookupTarget) return version;
-        found[place] = version;
+        found[place] = version && keep(version);
         return undefined;
       });
       return found;

@@ -130,7 +130,13 @@ export class Transaction {
     const writes = this.#writes.of(family);
     const seen = list.length < KEYS_PER_STEP ? writes : writes.within(keyIntervalOf({}));
     const { own, effects, asked } = await new Pace(this.#clock, 1).run(sortOut(list, seen));
-    const found = await this.#reader.manyIn(this.#view, family, asked, options.signal ?? this.#signal);
+    const found = await this.#reader.manyIn(
+      this.#view,
+      family,
+      asked,
+      (version) => version,
+      options.signal ?? this.#signal,
+    );
     const values: (OwnBytes | undefined)[] = [];
     let next = 0;
     const conclude = (effect: Effect): unknown =>

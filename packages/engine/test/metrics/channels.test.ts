@@ -5,6 +5,7 @@ import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type Message, type OpenOptions, open } from '../../src/index.ts';
 import { hookedObjects, newBackends } from '../support/backends.ts';
+import { putAlone } from '../support/put-alone.ts';
 
 const options: OpenOptions = { compaction: 'manual', tuning: { threads: 0 } };
 
@@ -119,6 +120,8 @@ describe('channels', () => {
     ]);
     expect(await toldOn('clortho:commit', work)).toMatchObject([
       { batches: 1, shards: 1, files: 2, rows: 2, bytes: expect.any(Number), races: 0, error: undefined },
+    ]);
+    expect(await toldOn('clortho:commit', () => putAlone(store, 'k').catch(() => undefined))).toMatchObject([
       { batches: 1, files: 0, rows: 0, error: 'CLORTHO_CONFLICT' },
     ]);
     const commits = await toldOn('clortho:commit', () =>

@@ -1,0 +1,197 @@
+/** Batches with conditions share commits with others, and come to what they would one after the other. */
+import { ClorthoError, systemClock } from '@clortho/base';
+import { virtualClock } from '@clortho/testkit';
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type OpenOptions, type Operation, open, type Store } from '../../src/index.ts';
+import { codeOf, rowsOf } from '../support/answers.ts';
+import { hookedObjects, hookedRegisters, newBackends, newGate } from '../support/backends.ts';
+
+const KEYS = [...'abcdefgh'];
+const CONFLICT = 'CLORTHO_CONFLICT';
+const quiet: OpenOptions = { compaction: 'manual', refreshMs: 1e9, tuning: { threads: 0, headFileBytes: 0 } };
+
+const anyKey = fc.constantFrom(...KEYS);
+const anyOperation = fc.oneof(
+  { weight: 4, arbitrary: fc.record({ type: fc.constant('put'), key: anyKey, ifAbsent: fc.constant(true) }) },
+  { weight: 3, arbitrary: fc.record({ type: fc.constant('put'), key: anyKey }) },
+  { weight: 3, arbitrary: fc.record({ type: fc.constant('del'), key: anyKey }) },
+  { weight: 1, arbitrary: anyKey.map((start) => ({ type: 'deleteRange' as const, start, end: 'x' })) },
+);
+
+function keysOf(batch: readonly Operation[]): string[] {
+  return batch.flatMap((one) =>
+    one.type === 'deleteRange' ? KEYS.filter((key) => key >= one.start) : [one.key as string],
+  );
+}
+
+function guardedOf(batch: readonly Operation[]): string[] {
+  return batch.flatMap((one) => (one.type === 'put' && one.ifAbsent === true ? [one.key as string] : []));
+}
+
+/** Applies a batch to rows, and tells whether its conditions have let it. */
+function applied(rows: Map<string, string>, batch: readonly Operation[]): boolean {
+  if (guardedOf(batch).some((key) => rows.has(key))) return false;
+  for (const one of batch)
+    for (const key of keysOf([one]))
+      if (one.type === 'put') rows.set(key, one.value as string);
+      else rows.delete(key);
+  return true;
+}
+
+it('a burst of batches comes to what they do in their order, and a condition has its keys alone at its timestamp', async () => {
+  const bursts = fc.array(fc.array(anyOperation, { minLength: 1, maxLength: 2 }), {
+    maxLength: 30,
+    size: 'max',
+  });
+  await fc.assert(
+    fc.asyncProperty(bursts, async (drawn) => {
+      const batches = drawn.map((batch, at) =>
+        batch.map((one) => (one.type === 'put' ? { ...one, value: `${at}` } : one) as Operation),
+      );
+      await using store = await open('memory:', { ...quiet, shards: ['d'] });
+      const outcomes = await Promise.allSettled(batches.map((batch) => store.write(batch)));
+      const rows = new Map<string, string>();
+      const times = outcomes.map((outcome) => (outcome.status === 'fulfilled' ? outcome.value.timestamp : 0));
+      expect(times.map((time) => time > 0)).toEqual(batches.map((batch) => applied(rows, batch)));
+      expect(await rowsOf(store.scan())).toEqual([...rows].map(([key, value]) => `${key}=${value}`).sort());
+      for (const [at, batch] of batches.entries()) {
+        if (guardedOf(batch).length === 0 || times[at] === 0) continue;
+        const beside = batches
+          .filter((_, other) => other !== at && times[other] === times[at])
+          .flatMap(keysOf);
+        expect(beside.filter((key) => keysOf(batch).includes(key))).toEqual([]);
+      }
+      await systemClock.sleep(0); // Who is refused is told before the group gives up its room.
+      expect((await store.stats()).queued).toEqual({ batches: 0, bytes: 0 });
+    }),
+    { numRuns: 300 },
+  );
+});
+
+async function newScene(own: OpenOptions = {}) {
+  const backends = newBackends();
+  const other = await open('memory:', { ...quiet, ...backends, ...own });
+  await other.put('taken', 'before');
+  const far = {
+    puts: 0,
+    gets: 0,
+    swaps: 0,
+    onPut: (): unknown => undefined,
+    onGet: (): unknown => undefined,
+  };
+  const objects = hookedObjects(backends.objects, (call) => {
+    if (call === 'put') far.puts += 1;
+    if (call === 'get') far.gets += 1;
+    return call === 'put' ? far.onPut() : far.onGet();
+  });
+  const registers = hookedRegisters(backends.registers, (call, _, when) => {
+    if (call === 'swap' && when === 'before') far.swaps += 1;
+  });
+  const store = await open('memory:', { ...quiet, objects, registers, ...own });
+  onTestFinished(() =>
+    store
+      .close()
+      .catch(() => undefined)
+      .then(() => other.close()),
+  );
+  return { store, other, far };
+}
+
+const take = (store: Store, key: string, signal?: AbortSignal): Promise<string> =>
+  codeOf(() => store.put(key, 'mine', { ifAbsent: true, signal }));
+
+describe('conditions on different keys', () => {
+  it('share one object and one swap with plain writes, whether or not some fail', async () => {
+    const { store, far } = await newScene();
+    const writes = Array.from({ length: 100 }, (_, at) =>
+      at % 2 === 0 ? take(store, at === 50 ? 'taken' : `${at}`) : codeOf(() => store.put('plain', `${at}`)),
+    );
+    expect((await Promise.all(writes)).filter((code) => code !== 'none')).toEqual([CONFLICT]);
+    expect(far).toMatchObject({ puts: 1, swaps: 1 });
+  });
+
+  it('upload nothing if they fail, and are read once if they hold', async () => {
+    const { store, far } = await newScene({ cacheBytes: 0, tableBytes: 0 });
+    expect(await take(store, 'taken')).toBe(CONFLICT);
+    expect(far.puts).toBe(0);
+    let before = far.gets;
+    const { value: row } = await store.scan({ limit: 1 }).next();
+    const getsOfRead = far.gets - before;
+    before = far.gets;
+    await store.put('taken', 'mine', { ifVersion: row?.timestamp });
+    expect(far.gets - before).toBeLessThanOrEqual(getsOfRead);
+  });
+
+  it('fail alone where another handle comes first during the upload', async () => {
+    const { store, other, far } = await newScene();
+    const gate = newGate();
+    far.onPut = () => gate.wait();
+    const writes = [take(store, 'a'), take(store, 'b'), codeOf(() => store.put('c', 'plain'))];
+    await gate.reached;
+    await other.put('b', 'theirs');
+    gate.open();
+    expect(await Promise.all(writes)).toEqual(['none', CONFLICT, 'none']);
+    expect(await rowsOf(store.scan())).toEqual(['a=mine', 'b=theirs', 'c=plain', 'taken=before']);
+  });
+
+  it('fail alone where their row has expired during the upload', async () => {
+    let aheadMicros = 0;
+    const clock = { ...systemClock, now: () => systemClock.now() + aheadMicros };
+    const { store, far } = await newScene({ clock, families: { short: { ttlMs: 60_000 } } });
+    const { timestamp } = await store.put('k', 'v', { family: 'short', ifAbsent: true });
+    far.onPut = () => void (aheadMicros = 61e6);
+    const renewal = codeOf(() => store.put('k', 'w', { family: 'short', ifVersion: timestamp }));
+    expect(await Promise.all([renewal, take(store, 'a')])).toEqual([CONFLICT, 'none']);
+  });
+
+  it('fail alone where their key cannot be read, or they are given up meanwhile', async () => {
+    const { store, far } = await newScene();
+    far.onGet = () => Promise.reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'refused'));
+    expect(await Promise.all([take(store, 'taken'), take(store, 'a')])).toEqual([
+      'CLORTHO_UNAVAILABLE',
+      'none',
+    ]);
+    const [gate, stop] = [newGate(), new AbortController()];
+    onTestFinished(() => gate.open());
+    far.onGet = () => gate.wait();
+    const writes = [take(store, 'taken', stop.signal), take(store, 'b')];
+    await gate.reached;
+    stop.abort();
+    expect(await Promise.all(writes)).toEqual(['CLORTHO_ABORTED', 'none']);
+  });
+
+  it('are abandoned by closing while they are read, and those that had failed do not count', async () => {
+    const clock = virtualClock();
+    const { store, far } = await newScene({ clock, closeMsMax: 1000 });
+    await store.put('own', 'v');
+    const gate = newGate();
+    onTestFinished(() => gate.open());
+    far.onGet = () => gate.wait();
+    const writes = [take(store, 'own'), take(store, 'taken'), take(store, 'a')];
+    await writes[0];
+    const closing = store.close().catch((error: Error) => error.message);
+    await clock.advance(2000);
+    expect(await closing).toContain('batches=2');
+    expect(await Promise.all(writes)).toEqual([CONFLICT, 'CLORTHO_UNAVAILABLE', 'CLORTHO_UNAVAILABLE']);
+  });
+});
+
+it('the conditions of a large batch are read by the block, and the last one counts', async () => {
+  const { store, other, far } = await newScene({ families: { more: {} } });
+  const puts = Array.from({ length: 10_000 }, (_, at) => ({
+    type: 'put' as const,
+    key: `key/${100_000 + at}`,
+    value: 'x'.repeat(200),
+    family: at < 9000 ? undefined : 'more',
+  }));
+  const { timestamp } = await other.write(puts);
+  await other.compact();
+  await store.get('', { atLeast: 'latest' });
+  const again = puts.map((put) => ({ ...put, ifVersion: timestamp }));
+  const before = far.gets;
+  const wrong = again.with(-1, { ...(again.at(-1) as (typeof again)[number]), ifVersion: timestamp + 1 });
+  expect(await codeOf(() => store.write(wrong))).toBe(CONFLICT);
+  expect(far.gets - before).toBeLessThan(30);
+  await store.write(again);
+});
