@@ -122,6 +122,17 @@ describe('what is known of rows', () => {
     },
   );
 
+  it('outlasts a commit of nothing but range deletes, on both sides of it', async () => {
+    const options = { ...quiet, ...newBackends() };
+    await using store = await open('memory:', options);
+    await using other = await open('memory:', options);
+    await store.put('k', 'v', { timestamp: 1 });
+    await store.get('k');
+    const ranges = ['a', 'x'].map((start) => ({ type: 'deleteRange' as const, start, end: `${start}z` }));
+    await store.get('b', { atLeast: (await other.write(ranges, { timestamp: 2 })).token });
+    expect(await hitsWhile(store, () => store.get('k'))).toBe(1);
+  });
+
   it('outlasts a range delete that is merged into base, unless that covers it', async () => {
     await using store = await open('memory:', quiet);
     const keys = ['j', 'k', 'l', 'm'];

@@ -131,12 +131,16 @@ describe('reducing a group of batches', () => {
             for (const { start } of set.rangeDeletes) expect(isInShard(decodeUtf8(start))).toBe(true);
             expect(rows.length + set.rangeDeletes.length).toBeGreaterThan(0);
           }
-          // Where no shard cuts them, they are those that were given, joined where they overlap.
-          if (splits.length > 0) return;
+          // They are those that were given, joined where they overlap, and cut where shards begin.
+          const cut = expected.ranges.flatMap((range) => {
+            const [name, start = '', end = ''] = range.split(' ');
+            const bounds = [start, ...splits.filter((split) => start < split && split < end), end];
+            return bounds.slice(1).map((bound, at) => `${name} ${bounds[at]} ${bound}`);
+          });
           const ranges = sets.flatMap(({ family: { record }, rangeDeletes }) =>
             rangeDeletes.map(({ start, end }) => `${record.name} ${decodeUtf8(start)} ${decodeUtf8(end)}`),
           );
-          expect(ranges.sort()).toEqual(expected.ranges.sort());
+          expect(ranges.sort()).toEqual(cut.sort());
         },
       ),
       { numRuns: 400 },

@@ -123,6 +123,19 @@ describe('conditions on different keys', () => {
     expect(far.gets - before).toBeLessThanOrEqual(getsOfRead);
   });
 
+  it('see the commit before them, which is still being uploaded', async () => {
+    const { store, far } = await newScene();
+    const gate = newGate();
+    far.onPut = () => gate.wait();
+    const deleting = store.transact((tx) => tx.del('taken'));
+    await gate.reached;
+    const taking = codeOf(() => store.put('taken', new Uint8Array(100_000), { ifAbsent: true }));
+    await systemClock.sleep(50);
+    gate.open();
+    await deleting;
+    expect(await taking).toBe('none');
+  });
+
   it('fail alone where another handle comes first during the upload', async () => {
     const { store, other, far } = await newScene();
     const gate = newGate();
