@@ -129,7 +129,7 @@ describe('what is known of rows', () => {
     await store.put('k', 'v', { timestamp: 1 });
     await store.get('k');
     const ranges = ['a', 'x'].map((start) => ({ type: 'deleteRange' as const, start, end: `${start}z` }));
-    await store.get('b', { atLeast: (await other.write(ranges, { timestamp: 2 })).token });
+    await store.scan({ limit: 1, atLeast: (await other.write(ranges, { timestamp: 2 })).token }).next();
     expect(await hitsWhile(store, () => store.get('k'))).toBe(1);
   });
 

@@ -127,8 +127,10 @@ describe('conditions on different keys', () => {
     const { store, far } = await newScene();
     const gate = newGate();
     far.onPut = () => gate.wait();
-    const deleting = store.transact((tx) => tx.del('taken'));
-    await gate.reached;
+    const deleting = store.write([
+      { type: 'deleteRange', start: 't', end: 'u' },
+      { type: 'put', key: 'alone', value: '', ifAbsent: true },
+    ]);
     const taking = codeOf(() => store.put('taken', new Uint8Array(100_000), { ifAbsent: true }));
     await systemClock.sleep(50);
     gate.open();
