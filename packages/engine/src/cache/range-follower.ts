@@ -94,7 +94,7 @@ export class RangeFollower {
         rounds.add(round);
       }
       await this.#context.clock.sleep(REST_MS, signal, { background: true });
-      await Promise.race(rounds.size < ROUNDS_MAX ? [...rounds, undefined] : rounds);
+      await Promise.race(rounds.size < ROUNDS_MAX ? [...rounds, Promise.resolve()] : rounds);
       if (rounds.size + this.#again.length === 0) await this.#keeper.viewOtherThan(view, signal);
     }
   }

@@ -70,20 +70,14 @@ export class CommitQueue {
 
   /** Takes what waits, up to the size of a group. */
   takeGroup(): Pending[] {
-    const group: Pending[] = [];
-    const keys = new GroupKeys();
-    let bytes = 0;
-    const isLetThrough = this.#queue[0]?.isLetThrough;
-    for (const pending of this.#queue) {
-      const { batch } = pending;
-      if (group.length > 0 && (pending.isAlone || bytes + batch.bytes > GROUP_BYTES_MAX)) break;
-      if (pending.isLetThrough !== isLetThrough || !(pending.isAlone || keys.admits(batch))) break;
-      bytes += batch.bytes;
-      group.push(pending);
-      if (pending.isLast || pending.isAlone) break;
-    }
+    const group = this.#nextGroup();
     this.#queue = this.#queue.slice(group.length);
     return group;
+  }
+
+  /** Tells whether a batch that comes now might join the next group. */
+  isOpen(): boolean {
+    return this.#queue[0]?.isAlone === false && this.#nextGroup().length === this.#queue.length;
   }
 
   /** Puts a group of several batches back in front, to be taken as two. */
@@ -114,6 +108,22 @@ export class CommitQueue {
   /** Lets go of all batches, whose callers are told nothing. Who waits for room is let in by this. */
   clear(): void {
     this.release(this.#queue.splice(0));
+  }
+
+  #nextGroup(): Pending[] {
+    const group: Pending[] = [];
+    const keys = new GroupKeys();
+    let bytes = 0;
+    const isLetThrough = this.#queue[0]?.isLetThrough;
+    for (const pending of this.#queue) {
+      const { batch } = pending;
+      if (group.length > 0 && (pending.isAlone || bytes + batch.bytes > GROUP_BYTES_MAX)) break;
+      if (pending.isLetThrough !== isLetThrough || !(pending.isAlone || keys.admits(batch))) break;
+      bytes += batch.bytes;
+      group.push(pending);
+      if (pending.isLast || pending.isAlone) break;
+    }
+    return group;
   }
 
   #admit(pending: Pending): void {

@@ -24,7 +24,7 @@ import { Answers } from './answers.ts';
 import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';
 import { CatchUp } from './catch-up.ts';
 import { CommitQueue } from './commit-queue.ts';
-import { askConditions, sharesConditions } from './condition.ts';
+import { allHold, askConditions, sharesConditions } from './condition.ts';
 import type { EncodedRows } from './encode-rows.ts';
 import {
   type CommitRequest,
@@ -142,14 +142,17 @@ export class Committer {
     if (!(await this.#passPressure())) return;
     const group = this.#queue.takeGroup();
     const beganMs = this.#clock.monotonic();
-    if (sharesConditions(group)) await this.#dropBroken(group);
+    const isShared = sharesConditions(group);
+    // Who waits behind it could not join, and need not wait for its upload.
+    const goesAhead = isShared ? this.#queue.batches.length > 0 : group[0]?.isAlone === true;
+    if (isShared) await this.#dropBroken(group, goesAhead);
     const files = await this.#encodeGroup(group);
     if (files !== undefined) {
       const uploaded = this.#uploader.upload(files);
       // A failed upload is reported by the commit below; until then it must not count as unhandled.
       const settled = uploaded.catch(() => undefined);
       if (this.#pace.isDue()) await this.#pace.pause();
-      if (group.some(({ isAlone }) => isAlone)) {
+      if (goesAhead) {
         this.#committing = this.#committing.then(() => this.#commit(group, uploaded, beganMs));
         this.#ahead.push(this.#committing);
         if (this.#ahead.length >= COMMITS_AHEAD_MAX) await this.#ahead.shift();
@@ -167,10 +170,10 @@ export class Committer {
    * same for any size.
    */
   async #gather(): Promise<void> {
-    const isSmall = (): boolean =>
-      this.#queue.bytes < GATHER_BYTES_MAX && this.#queue.batches[0]?.isAlone === false;
-    if (isSmall() && this.#underway.size > 0) await this.#committing;
-    if (!(await this.#answers.given())) return;
+    const isSmall = (): boolean => this.#queue.bytes < GATHER_BYTES_MAX;
+    const gathers = (): boolean => isSmall() && this.#queue.isOpen();
+    if (this.#underway.size > 0 && gathers()) await this.#committing;
+    if (!(await this.#answers.given()) || !gathers()) return;
     const beganMs = this.#clock.monotonic();
     for (let count = 0; isSmall() && count < this.#queue.batches.length; ) {
       const isCrowd = this.#queue.batches.length - count >= CROWD_BATCHES;
@@ -196,11 +199,17 @@ export class Committer {
     }
   }
 
-  /** Takes those out of a group whose conditions do not hold after the commits before it: at its swap, each would have the others make their files again. */
-  async #dropBroken(group: Pending[]): Promise<void> {
+  /**
+   * Takes those out of a group whose conditions do not hold after the commits before it: at its swap, each would have the others make their files again.
+   * A group that `goesAhead` does not wait for those commits if all of its conditions hold without them.
+   */
+  async #dropBroken(group: Pending[], goesAhead: boolean): Promise<void> {
+    const { keeper } = this.#context;
+    const isBehind = this.#underway.size > 0;
     this.#underway.add(group);
+    if (goesAhead && isBehind && (await allHold(group, keeper.view, this.#clock.now()))) return;
     await this.#committing;
-    await askConditions(group, this.#context.keeper.view, this.#clock.now());
+    await askConditions(group, keeper.view, this.#clock.now());
     this.#queue.release(group.filter((pending) => !isWanted(pending)));
     group.splice(0, group.length, ...stillWanted(group));
     if (group.length === 0) this.#underway.delete(group);
@@ -256,7 +265,7 @@ export class Committer {
           // Nothing is on its way: who has given up meanwhile, or does before the next attempt, is told at once.
           for (const pending of group) pending.isSent = false;
           left = stillWanted(group);
-          return left.length === 0 ? undefined : LOST;
+          return left.length === 0 || group.some(({ isRefused }) => isRefused) ? undefined : LOST;
         }
         for (const { batch } of group) batch.done();
         // At once: a change that has starved goes on to say that it does no more, and must not be abandoned meanwhile.

@@ -69,15 +69,21 @@ export function conditionOfGroup(group: readonly Pending[]): Condition | undefin
 
 /** Asks the conditions of a group side by side; what one throws refuses its batch alone. Never rejects. */
 export function askConditions(group: readonly Pending[], view: StoreView, timestamp: number): Promise<void> {
-  return overlapping(group.length, GETS_IN_FLIGHT_MAX, (index) => {
-    const pending = group[index] as Pending;
-    const { condition, context } = pending;
-    if (condition === undefined) return undefined;
-    return context.runInAsyncScope(condition, undefined, view, timestamp).catch((error: unknown) => {
-      pending.isRefused = true;
-      pending.reject(error);
-    });
+  return askEach(group, view, timestamp, (pending, error) => {
+    pending.isRefused = true;
+    pending.reject(error);
   });
+}
+
+/** Tells whether all conditions of a group hold on `view`, and refuses nobody: a commit that is under way may yet make them. Never rejects. */
+export async function allHold(
+  group: readonly Pending[],
+  view: StoreView,
+  timestamp: number,
+): Promise<boolean> {
+  let broken = 0;
+  await askEach(group, view, timestamp, () => void (broken += 1));
+  return broken === 0;
 }
 
 /** Begins to load what the condition of a batch will read, which has to wait for others: else each would make its requests in its turn. */
@@ -91,6 +97,22 @@ export function readEarly(
   if (expectations.length > EARLY_MAX) return;
   // The condition is told what is wrong with a file.
   findBroken(expectations, reader, view, signal).catch(() => undefined);
+}
+
+function askEach(
+  group: readonly Pending[],
+  view: StoreView,
+  timestamp: number,
+  onThrown: (pending: Pending, error: unknown) => void,
+): Promise<void> {
+  return overlapping(group.length, GETS_IN_FLIGHT_MAX, (index) => {
+    const pending = group[index] as Pending;
+    const { condition, context } = pending;
+    if (condition === undefined) return undefined;
+    return context
+      .runInAsyncScope(condition, undefined, view, timestamp)
+      .catch((error: unknown) => onThrown(pending, error));
+  });
 }
 
 interface Broken {

@@ -7,7 +7,7 @@ import { type OpenOptions, type Operation, open, type Store } from '../../src/in
 import { codeOf, rowsOf } from '../support/answers.ts';
 import { hookedObjects, hookedRegisters, newBackends, newGate } from '../support/backends.ts';
 
-const KEYS = [...'abcdefgh'];
+const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 const CONFLICT = 'CLORTHO_CONFLICT';
 const quiet: OpenOptions = { compaction: 'manual', refreshMs: 1e9, tuning: { threads: 0, headFileBytes: 0 } };
 
@@ -192,6 +192,35 @@ describe('conditions on different keys', () => {
   });
 });
 
+describe('conditions of batches that have a key in common', () => {
+  const noteEvent = (store: Store, event: string): Promise<string> =>
+    codeOf(() =>
+      store.write([
+        { type: 'put', key: event, value: '', ifAbsent: true },
+        { type: 'put', key: 'cursor', value: event },
+      ]),
+    );
+
+  it('are uploaded side by side, and committed in their order', async () => {
+    const { store, far } = await newScene();
+    const gate = newGate();
+    onTestFinished(() => gate.open());
+    far.onPut = () => gate.wait();
+    const writes = ['a', 'b', 'a', 'd', 'e'].map((event) => noteEvent(store, event));
+    await expect.poll(() => far.puts).toBe(4);
+    gate.open();
+    expect(await Promise.all(writes)).toEqual(['none', 'none', CONFLICT, 'none', 'none']);
+    expect(await rowsOf(store.scan({ lt: 't' }))).toEqual(['a=', 'b=', 'cursor=e', 'd=', 'e=']);
+  });
+
+  it('upload nothing where they fail without the commits under way', async () => {
+    const { store, far } = await newScene();
+    const writes = ['a', 'taken', 'taken', 'b'].map((event) => noteEvent(store, event));
+    expect(await Promise.all(writes)).toEqual(['none', CONFLICT, CONFLICT, 'none']);
+    expect(far.puts).toBe(2);
+  });
+});
+
 it('the conditions of a large batch are read by the block, and the last one counts', async () => {
   const { store, other, far } = await newScene({ families: { more: {} } });
   const puts = Array.from({ length: 10_000 }, (_, at) => ({
@@ -205,7 +234,7 @@ it('the conditions of a large batch are read by the block, and the last one coun
   await store.get('', { atLeast: 'latest' });
   const again = puts.map((put) => ({ ...put, ifVersion: timestamp }));
   const before = far.gets;
-  const wrong = again.with(-1, { ...(again.at(-1) as (typeof again)[number]), ifVersion: timestamp + 1 });
+  const wrong = again.map((put) => (put === again.at(-1) ? { ...put, ifVersion: timestamp + 1 } : put));
   expect(await codeOf(() => store.write(wrong))).toBe(CONFLICT);
   expect(far.gets - before).toBeLessThan(30);
   await store.write(again);
