@@ -19,6 +19,8 @@ export interface WriteAttempt {
   readonly effects: Effects;
   /** What a transaction has read before it wrote; it must still hold at the commit timestamp. */
   readonly reads: readonly Seen[];
+  /** Whether that is the condition of a put. */
+  readonly isConditional: boolean;
   readonly invokedMs: number;
   respondedMs: number;
   outcome: Outcome;

@@ -97,7 +97,7 @@ async function transact(client: Client): Promise<void> {
   );
 }
 
-/** Makes a write and notes what became of it; a crash leaves it unknown. Returns what it failed with. */
+/** Makes a write and notes what became of it; a crash leaves it unknown. A transaction tells its `reads` later. Returns what it failed with. */
 async function attemptWrite(
   { history, process, world }: Client,
   effects: ReadonlyMap<string, string | undefined>,
@@ -112,6 +112,7 @@ async function attemptWrite(
     get reads() {
       return readsOf();
     },
+    isConditional: typeof reads !== 'function' && reads.length > 0,
     invokedMs: world.clock.monotonic(),
     respondedMs: Number.POSITIVE_INFINITY,
     outcome: 'unknown',

@@ -20,7 +20,7 @@ export function historyOf(
 }
 
 function writeOf(
-  { process, effects, reads, invokedMs, respondedMs, outcome }: WriteAttempt,
+  { process, effects, reads, isConditional, invokedMs, respondedMs, outcome }: WriteAttempt,
   timestamp: number | undefined,
 ): HistoryOperation {
   return {
@@ -29,6 +29,7 @@ function writeOf(
     returned: outcome === 'unknown' ? undefined : respondedMs,
     outcome,
     reads,
+    isConditional,
     writes: [...effects].map(([key, value]) => ({ key, value })),
     timestamp: outcome === 'failed' ? undefined : timestamp,
   };

@@ -61,6 +61,8 @@ export interface HistoryOperation {
   readonly ranges?: readonly HistoryRange[] | undefined;
   /** All of one moment. A later write to the same key wins. */
   readonly writes?: readonly HistoryWrite[] | undefined;
+  /** Whether its reads are the conditions of a batch, which may share its commit with writes of other keys. A transaction never shares one. */
+  readonly isConditional?: boolean | undefined;
   /** The commit timestamp, an integer, where the store tells it; also of an unknown write that was found later. */
   readonly timestamp?: number | undefined;
   /** The time of a read of the past: it sees, per key, the version with the greatest timestamp at or below it. */

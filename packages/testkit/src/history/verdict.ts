@@ -11,7 +11,7 @@ export type HistoryViolationKind =
   | 'future-read'
   /** A range read has rows outside its range, out of order, twice, or beyond its limit. */
   | 'malformed-range'
-  /** Commits of one shard have one timestamp, but did not overlap, or one of them is a transaction. */
+  /** Commits of one shard have one timestamp, but did not overlap, or one is a transaction, or has conditions and a key of another. */
   | 'equal-timestamps'
   /** A read of the past differs from the state at its time. */
   | 'past-read'

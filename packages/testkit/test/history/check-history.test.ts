@@ -206,6 +206,16 @@ describe('a history is refused for', () => {
     expect(kindsOf(equal)).toEqual(VALID);
   });
 
+  it('a transaction that shares its timestamp, and a condition that does with a write of its keys', () => {
+    const beside = (key: string, isConditional: boolean) => [
+      write('a', 0, 1, { x: '1', y: '1' }, { at: 10, reads: { x: undefined, w: undefined }, isConditional }),
+      write('a', 0, 1, { [key]: '2' }, { at: 10 }),
+    ];
+    expect(checkHistory(beside('z', true), oneShard).verdict).toBe('valid');
+    for (const history of [beside('z', false), beside('w', true), beside('x', true), beside('y', true)])
+      expect(violationOf(history, oneShard).kind).toBe('equal-timestamps');
+  });
+
   it('two reads that see two writes in opposite orders', () => {
     const history = [
       write('a', 0, 9, { x: '1' }, { at: 10 }),

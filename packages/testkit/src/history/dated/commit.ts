@@ -63,7 +63,8 @@ export function timelinesOf(
     while (dated[end]?.[0] === timestamp) end += 1;
     const equal = dated.slice(start, end).map(([, operation]) => operation);
     for (const group of equal.length === 1 ? [equal] : groupsOf(equal, shardOf)) {
-      if (group.length > 1 && group.some(({ reads }) => reads.length > 0)) return shared(group, timestamp);
+      const loner = group.find((member) => !mayShare(member, group));
+      if (loner !== undefined) return shared(loner, group, timestamp);
       const members = inOrder(group, assumptions);
       if (members === undefined) return undefined;
       const writes = new Map(members.flatMap((member) => [...member.writes]));
@@ -102,6 +103,15 @@ function groupsOf(
   return groups.map(({ members }) => members.sort(byInvocation));
 }
 
+/** Tells whether a write may be one commit with the others of its group: what it has read must not depend on their order. */
+function mayShare(member: PreparedOperation, group: readonly PreparedOperation[]): boolean {
+  const { reads, writes, source } = member;
+  if (reads.length === 0 || group.length === 1) return true;
+  if (source.isConditional !== true) return false;
+  const keys = [...reads.map(({ key }) => key), ...writes.keys()];
+  return group.every((other) => other === member || !keys.some((key) => other.writes.has(key)));
+}
+
 function byInvocation(one: PreparedOperation, two: PreparedOperation): number {
   return one.invoked - two.invoked || one.index - two.index;
 }
@@ -124,8 +134,15 @@ function inOrder(
   return sorted;
 }
 
-function shared(members: readonly PreparedOperation[], timestamp: number): DatedFinding {
-  const text = `a transaction shares the timestamp ${timestamp} with another commit of its shard`;
+function shared(
+  loner: PreparedOperation,
+  members: readonly PreparedOperation[],
+  timestamp: number,
+): DatedFinding {
+  const text =
+    loner.source.isConditional === true
+      ? `a batch with conditions shares the timestamp ${timestamp} with another write of its keys`
+      : `a transaction shares the timestamp ${timestamp} with another commit of its shard`;
   return { kind: 'equal-timestamps', text, operations: members.map(({ source }) => source), suspects: [] };
 }
 
