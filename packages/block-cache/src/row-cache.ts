@@ -68,6 +68,12 @@ const FIRST_BYTES = 1024 * 1024;
 /** So many rows go round for one that comes: else one call could move all of them. */
 const ROUNDS_PER_PUT = 8;
 
+/** Of the processor's cache. */
+const LINE_WORDS = 16;
+
+/** The first words of the entries that are being prefetched: more would push each other out of the processor's cache. */
+const entries = new Int32Array(256);
+
 /** A cache of rows by space and key; see the module. */
 export class RowCache {
   /** Of the row that was found: the timestamp from which on it is known to be the truth, … */
@@ -134,6 +140,35 @@ export class RowCache {
   /** Has the processor fetch what {@link find} begins with for a hash, beside whatever else the caller asks for right then. */
   prefetch(low: number): void {
     if (this.#buckets > 0) fetched[0] = this.#slots[this.#bucketOf(low)] as number;
+  }
+
+  /**
+   * Has the processor fetch the rows of `count` hashes side by side: all buckets, then all rows. `hashes` has the low and the high half of each.
+   * Those without a row are moved to its front, in their order, for the caller to try elsewhere; returns how many they are.
+   */
+  prefetchMany(hashes: Int32Array, count: number): number {
+    if (this.#buckets === 0) return count;
+    const slots = this.#slots;
+    let sum = 0;
+    for (let at = 0; at < 2 * count; at += 2) {
+      const first = this.#bucketOf(hashes[at] as number);
+      sum ^= (slots[first] as number) ^ (slots[first + BUCKET_WORDS - 1] as number);
+    }
+    fetched[0] = sum;
+    let left = 0;
+    let found = 0;
+    for (let at = 0; at < 2 * count; at += 2) {
+      const low = hashes[at] as number;
+      const high = hashes[at + 1] as number;
+      const slot = this.#slotOf(low, high);
+      if (slot < 0) {
+        hashes[2 * left] = low;
+        hashes[2 * left + 1] = high;
+        left += 1;
+      } else if (found < entries.length) entries[found++] = ((slots[slot + 1] as number) - 1) << 1;
+    }
+    this.#prefetchEntries(found);
+    return left;
   }
 
   /** Looks for a row by its space and its key, whose `hashBytes` hash is `low` and `high`. Tells whether it is there. */
@@ -213,12 +248,7 @@ export class RowCache {
 
   /** Tells whether a row whose key has this `hashBytes` hash may be there; one look, and no key is needed. */
   mayHold(low: number, high: number): boolean {
-    const slots = this.#slots;
-    if (slots.length === 0) return false;
-    const first = this.#bucketOf(low);
-    for (let slot = first; slot < first + BUCKET_WORDS; slot += WORDS_PER_SLOT)
-      if (slots[slot] === (high | 0) && slots[slot + 1] !== 0) return true;
-    return false;
+    return this.#buckets > 0 && this.#slotOf(low, high | 0) >= 0;
   }
 
   /** Takes the row of a key away. Returns whether there was one. */
@@ -286,6 +316,30 @@ export class RowCache {
       if (words[word + SPACE] === space && hasBytesAt(this.#view, place + HEADER_BYTES, key)) return place;
     }
     return -1;
+  }
+
+  /** Returns the first slot that has a hash; -1 if none does. */
+  #slotOf(low: number, high: number): number {
+    const slots = this.#slots;
+    const first = this.#bucketOf(low);
+    for (let slot = first; slot < first + BUCKET_WORDS; slot += WORDS_PER_SLOT)
+      if (slots[slot] === high && slots[slot + 1] !== 0) return slot;
+    return -1;
+  }
+
+  /** Fetches the first lines of so many {@link entries}, whatever their sizes: to know those would be one more wait. */
+  #prefetchEntries(count: number): void {
+    const words = this.#words;
+    const last = words.length - 1 - 2 * LINE_WORDS;
+    let sum = 0;
+    for (let at = 0; at < count; at += 1) {
+      const word = Math.max(0, Math.min(last, (entries[at] as number) + SIZES));
+      sum ^=
+        (words[word] as number) ^
+        (words[word + LINE_WORDS] as number) ^
+        (words[word + 2 * LINE_WORDS] as number);
+    }
+    fetched[0] = sum;
   }
 
   #bucketOf(low: number): number {

@@ -241,8 +241,8 @@ export class Parts {
     return { name: manifest.objects.name, id: record.id, time: record.time, viewAgeMs, ...tree, ...counted };
   }
 
-  /** Does what `Store.close` says; once. */
-  async close(): Promise<void> {
+  /** Does what `Store.close` says; once. The caches last until the `reads` were made. */
+  async close(reads: Promise<void>): Promise<void> {
     const { options, backends, manifest, keeper } = this.#opened;
     const { closeMsMax = CLOSE_MS_MAX } = options;
     const endMs = this.#clock.monotonic() + closeMsMax;
@@ -256,6 +256,7 @@ export class Parts {
     };
     const finished = allEnded([
       finish('commits', this.committer.drain()),
+      finish('reads', reads),
       finish('changes', Promise.allSettled(this.#changes)),
       finish('compaction', this.compactor.close()),
       finish('pins', this.snapshots.close()),

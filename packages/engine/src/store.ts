@@ -78,7 +78,7 @@ export class Store {
   constructor(opened: Opened) {
     this.#opened = opened;
     this.#parts = new Parts(opened);
-    this.#reader = new Reader(this.#parts.readerContext);
+    this.#reader = new Reader(this.#parts.readerContext, { hasWaves: true });
     this.#reads = new ObservedReader(this.#reader, opened.metrics);
   }
 
@@ -163,9 +163,15 @@ export class Store {
    * @throws {ClorthoError} `CLORTHO_HISTORY_TRUNCATED` if `asOf` lies below the horizon; `CLORTHO_INVALID`,
    *   `CLORTHO_CORRUPT`, `CLORTHO_UNAVAILABLE`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
    */
-  async get(key: Bytes, options: ReadOptions = NO_OPTIONS): Promise<OwnBytes | undefined> {
-    this.#check();
-    return this.#reads.get(key, options);
+  get(key: Bytes, options: ReadOptions = NO_OPTIONS): Promise<OwnBytes | undefined> {
+    // Not `async`: that would take two more microtasks to pass on a promise.
+    try {
+      this.#check();
+      return Promise.resolve(this.#reads.get(key, options));
+    } catch (error) {
+      // oxlint-disable-next-line typescript/prefer-promise-reject-errors -- What a merge operator throws is passed on as it is.
+      return Promise.reject(error);
+    }
   }
 
   /** Returns the values of keys in their order, duplicates included, all of one moment. */
@@ -352,7 +358,7 @@ export class Store {
    *   answer; it says what was not finished. Calls that were still waiting have failed then.
    */
   async close(): Promise<void> {
-    this.#closing ??= this.#parts.close();
+    this.#closing ??= this.#parts.close(this.#reader.rest());
     return this.#closing;
   }
 

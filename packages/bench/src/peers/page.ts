@@ -30,7 +30,7 @@ const ABOUT = [
   'What is durable: LevelDB and RocksDB with `sync`, SQLite with `synchronous = FULL`, LMDB once `flushed` resolves, ' +
     'rocksdb-native by a flush of its memory table, because it has no synchronous write. SlateDB never synchronises files ' +
     'in a folder: its durable writes are not. Clortho is durable in every line, also where the others are not.',
-  'YCSB reads by the synchronous call of a store that has one; of Clortho that is `peek`, and `get` where memory cannot answer. ' +
+  'YCSB reads by the synchronous call of a peer that has one, and by `get` of Clortho, which is faster than `peek` among many callers. ' +
     'Stores that do not group the writes of many callers are given a group commit: puts that come while a batch is on ' +
     'its way leave together. Two million operations are drawn, over all records, before the time begins. LMDB has strings as keys, which it documents as faster. A write workload that takes longer than ' +
     '12 s is cut off, which leaves the slower store with the smaller tree; a store that takes as long for a full scan scans only the first rows. Clortho frees replaced files when `gc()` is called; ' +

@@ -31,6 +31,7 @@ import { type Block, PUT } from '@clortho/sst';
  *     key start 16 | value start 16
  */
 const SLOT_WORDS = 3;
+const TAG_SHIFT = 17;
 const NAME_SHIFT = 9;
 const MARK = 0x1ff;
 const KEY_BYTES_MAX = 0xff;
@@ -46,6 +47,8 @@ export const SLOTS_MAX: number = 2 ** 26;
 
 /** A row for which none of so many slots is free is left out: one in forty where seven tenths are taken. */
 const WINDOW_SLOTS = 8;
+/** Most rows have one of the first three. */
+const LIKELY_WORDS = 3 * SLOT_WORDS;
 const LOAD_MAX = 0.7;
 const SLOTS_PER_HANDLE = 8;
 const PAGE_WORDS = 1024;
@@ -139,6 +142,28 @@ export class RowPlaces {
     if (this.rows > 0) fetched[0] = this.#words[this.#homeOf(low) + 1] as number;
   }
 
+  /**
+   * Has the processor fetch the rows of `count` hashes side by side: all windows, then all rows. `hashes` has the low and the high half of each,
+   * and is written over. Returns how many seem to have a row.
+   */
+  prefetchMany(hashes: Int32Array, count: number): number {
+    if (this.rows === 0) return 0;
+    const words = this.#words;
+    let sum = 0;
+    for (let at = 0; at < 2 * count; at += 2) {
+      const home = this.#homeOf(hashes[at] as number);
+      sum ^= (words[home] as number) ^ (words[home + LIKELY_WORDS - 1] as number);
+    }
+    let found = 0;
+    for (let at = 0; at < 2 * count; at += 2) {
+      const slot = this.#slotWithTag(hashes[at] as number, hashes[at + 1] as number);
+      if (slot >= 0) hashes[found++] = slot;
+    }
+    for (let at = 0; at < found; at += 1) sum ^= this.#fetchRow(hashes[at] as number);
+    fetched[0] = sum;
+    return found;
+  }
+
   /** Looks for the newest row of a key in the file with an id, or in those that the run with a number shows whole. `low` and `high` are the halves of its hash. */
   find(where: string | number, key: Uint8Array, low: number, high: number): boolean {
     if (this.rows === 0 || key.length > KEY_BYTES_MAX) return false;
@@ -218,24 +243,43 @@ export class RowPlaces {
     return this.#fileOf.length < Math.min(HANDLES_MAX, this.slots / SLOTS_PER_HANDLE);
   }
 
-  /** Shows the row of a slot, whose key and value are fetched side by side, and tells whether it has the key. */
-  #show(at: number, handle: number, key: Uint8Array): boolean {
+  /** Returns the first slot with the tag of a hash whose block is held; -1 if there is none. */
+  #slotWithTag(low: number, high: number): number {
+    const words = this.#words;
+    const home = this.#homeOf(low);
+    for (let at = home; at < home + WINDOW_SLOTS * SLOT_WORDS; at += SLOT_WORDS) {
+      const handle = (words[at + 1] as number) >>> HANDLE_SHIFT;
+      if (handle === 0) break;
+      if (((words[at] as number) ^ high) >>> TAG_SHIFT === 0 && this.#keysOf[handle] !== NO_WORDS) return at;
+    }
+    return -1;
+  }
+
+  /** Reads key and value of a slot whose block is held side by side, and returns a number that means nothing. */
+  #fetchRow(at: number): number {
+    const second = this.#words[at + 1] as number;
     const starts = this.#words[at + 2] as number;
-    const keys = this.#keysOf[handle] as DataView;
-    const values = this.#valuesOf[handle] as DataView;
-    const keyStart = starts >>> 16;
     const start = starts & START_MAX;
-    const end = start + ((this.#words[at + 1] as number) & VALUE_BYTES_MAX);
-    if (start < end)
-      fetched[0] =
-        keys.getUint8(keyStart) +
-        values.getUint8(start) +
-        values.getUint8((start + end) >>> 1) +
-        values.getUint8(end - 1);
+    const end = start + (second & VALUE_BYTES_MAX);
+    if (start === end) return 0;
+    const keys = this.#keysOf[second >>> HANDLE_SHIFT] as DataView;
+    const values = this.#valuesOf[second >>> HANDLE_SHIFT] as DataView;
+    return (
+      keys.getUint8(starts >>> 16) +
+      values.getUint8(start) +
+      values.getUint8((start + end) >>> 1) +
+      values.getUint8(end - 1)
+    );
+  }
+
+  /** Shows the row of a slot, and tells whether it has the key. */
+  #show(at: number, handle: number, key: Uint8Array): boolean {
+    fetched[0] = this.#fetchRow(at);
+    const starts = this.#words[at + 2] as number;
     this.#found = at;
-    this.valueStart = start;
-    this.valueEnd = end;
-    return hasBytesAt(keys, keyStart, key);
+    this.valueStart = starts & START_MAX;
+    this.valueEnd = this.valueStart + ((this.#words[at + 1] as number) & VALUE_BYTES_MAX);
+    return hasBytesAt(this.#keysOf[handle] as DataView, starts >>> 16, key);
   }
 
   /** Notes the homes and names of the rows `[from, to)`, and has their windows fetched side by side. */
@@ -299,5 +343,5 @@ function isPlaceable(block: Block, row: number): boolean {
 
 /** Returns the tag of a key and its length, as one number. */
 function nameOf(high: number, keyLength: number): number {
-  return ((high >>> 17) << 8) | keyLength;
+  return ((high >>> TAG_SHIFT) << 8) | keyLength;
 }

@@ -109,6 +109,13 @@ export class KnownRows implements RowShareholder {
     this.#written.prefetch(low);
   }
 
+  /** See {@link RowCache.prefetchMany}; of the hashes that are left, what {@link writtenUpTo} reads is fetched. */
+  prefetchMany(hashes: Int32Array, count: number): number {
+    const left = this.#rows.prefetchMany(hashes, count);
+    for (let at = 0; at < 2 * left; at += 2) this.#written.prefetch(hashes[at] as number);
+    return left;
+  }
+
   /**
    * Returns the row of a key as of a time if it is known, or `null` if it is known to have none, or to have expired by then or by `now`;
    * `undefined` says nothing. `hash` is that of the key.

@@ -14,6 +14,7 @@ import type { OwnBytes } from '../api.ts';
 import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { checkOutsideFilter } from '../catalog/filter-guard.ts';
+import type { KeyHashes } from './key-hashes.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
@@ -48,6 +49,11 @@ export interface PointContext {
 /** Until so many keys in a row were known, what a lookup begins with is fetched beside what is known: three waits for memory become one. */
 const KNOWN_IN_A_ROW = 4;
 
+/** The rows of so many keys are prefetched together. */
+export const PREFETCHED_MAX = 64;
+/** Their hashes, which each stage narrows down. */
+const prefetched = new Int32Array(2 * PREFETCHED_MAX);
+
 /** See the module. For `now` see `nowOf`. */
 export class PointReads {
   readonly #context: PointContext;
@@ -70,7 +76,21 @@ export class PointReads {
     this.#plain = new PlainLookup(context.tables);
   }
 
-  /** The read that is made most, as of a settled time or of the newest state: what is known is told without anything being allocated but the value. */
+  /**
+   * Has the processor fetch the rows of the keys `[from, to)`, {@link PREFETCHED_MAX} at most, stage by stage: the waits of all keys for memory overlap,
+   * where those of one follow each other (group prefetching; Chen et al., ICDE 2004). Returns how many seem to have a row. Changes no answer.
+   */
+  prefetch({ halves }: KeyHashes, from: number, to: number): number {
+    const { known, tables } = this.#context;
+    for (let at = 2 * from; at < 2 * to; at += 1) prefetched[at - 2 * from] = halves[at] as number;
+    const unknown = known.prefetchMany(prefetched, to - from);
+    return to - from - unknown + tables.blocks.index.places.prefetchMany(prefetched, unknown);
+  }
+
+  /**
+   * The read that is made most, as of a settled time or of the newest state: what is known is told without anything being allocated but the value.
+   * `prefetchedBy` is the hash of a key that {@link PointReads.prefetch} was told of.
+   */
   peek(
     state: ShardState,
     family: Family,
@@ -78,22 +98,20 @@ export class PointReads {
     asOf: number | undefined,
     now: number,
     reach: Reach,
+    prefetchedBy?: Hash64,
   ): Peeked {
     checkOutsideFilter();
     if (asOf !== undefined) checkHorizon(state, family, asOf);
-    const hash = this.#hash;
-    hashBytes(key, 0, key.length, hash);
+    const hash = prefetchedBy ?? this.#hashAndPrefetch(key);
     const { known, tables } = this.#context;
     const files = filesOf(state, family);
-    const low = hash.low | 0;
-    if (this.#doubt > 0) this.#prefetch(low);
     const row = known.find(family, files, asOf ?? state.head.upper, asOf === undefined ? now : 0, key, hash);
     if (row === null) return undefined;
     if (row !== undefined) return valueOfWords(row.words, row.valueStart, row.valueEnd);
     this.#doubt = KNOWN_IN_A_ROW;
     const writtenUpTo = known.writtenUpTo(files, hash);
     const isLasting = asOf === undefined && !mayExpire(family);
-    if (isLasting && this.#plain.isIndexed(files, key, low, hash.high | 0, writtenUpTo))
+    if (isLasting && this.#plain.isIndexed(files, key, hash.low | 0, hash.high | 0, writtenUpTo))
       return indexedValue(tables);
     return this.#search(this.target(state, family, asOf, now), key, hash, writtenUpTo, reach);
   }
@@ -139,11 +157,16 @@ export class PointReads {
   }
 
   /** A processor looks some two hundred instructions ahead: only what is asked for within those is fetched side by side. */
-  #prefetch(low: number): void {
-    const { known, tables } = this.#context;
-    this.#doubt -= 1;
-    tables.blocks.index.places.prefetch(low);
-    known.prefetch(low);
+  #hashAndPrefetch(key: Uint8Array): Hash64 {
+    const hash = this.#hash;
+    hashBytes(key, 0, key.length, hash);
+    if (this.#doubt > 0) {
+      const { known, tables } = this.#context;
+      this.#doubt -= 1;
+      tables.blocks.index.places.prefetch(hash.low | 0);
+      known.prefetch(hash.low | 0);
+    }
+    return hash;
   }
 
   #search(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number, reach: Reach): Peeked {

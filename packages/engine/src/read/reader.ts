@@ -6,7 +6,7 @@
  * - A read that loses a file to garbage collection starts over on a newer view, a scan where it left off and at
  *   the same times, a history below its last version; a file that is missing although it is live is `CLORTHO_CORRUPT`.
  */
-import { abortable, type Clock, type KeyInterval, Pace, throwIfAborted } from '@clortho/base';
+import { abortable, type Clock, type Hash64, type KeyInterval, Pace, throwIfAborted } from '@clortho/base';
 import { allFiles, horizonOf, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
 import type {
@@ -28,6 +28,8 @@ import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
 import { viewAfter } from '../view/restarts.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
+import { GetWaves, type Got } from './get-waves.ts';
+import { KeyHashes } from './key-hashes.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { LookupTarget } from './lookup.ts';
@@ -37,6 +39,7 @@ import {
   filesOf,
   type Peeked,
   type PointReads,
+  PREFETCHED_MAX,
   type Reach,
   toVersion,
 } from './point-reads.ts';
@@ -94,11 +97,14 @@ const ROWS_PER_VERSION = 8;
 const KEYS_AT_ONCE_MAX = 1000;
 /** So are fewer that take long, which shows after so many: in files that were just written, each may have a block to decode. */
 const KEYS_PER_LOOK = 16;
+/** The rows of fewer keys are not prefetched. */
+const PREFETCHED_MIN = 8;
 
 /** See the module. */
 export class Reader {
   readonly #context: ReaderContext;
   readonly #points: PointReads;
+  readonly #waves: GetWaves | undefined;
 
   readonly #beginScan: BeginScan = (options) => {
     const interval = keyIntervalOf(options);
@@ -107,24 +113,34 @@ export class Reader {
     return new RangeScan(this.#context, this.#context.family(options.family), start, interval, options);
   };
 
-  /** Creates a reader. */
-  constructor(context: ReaderContext) {
+  /** Creates a reader. One that `hasWaves` makes gets that come together a few microtasks later: its views must last until {@link Reader.rest}. */
+  constructor(context: ReaderContext, { hasWaves = false }: { readonly hasWaves?: boolean } = {}) {
     this.#context = context;
     this.#points = context.points;
+    this.#waves = hasWaves
+      ? new GetWaves(context.points, context.turns, (key, options, hash) =>
+          this.#get(key, key, options, hash),
+        )
+      : undefined;
   }
 
   /**
-   * Returns the value of a key, a copy, or `undefined`: at once if memory can answer. Otherwise the key is copied before the
+   * Returns the value of a key, a copy, or `undefined`: at once if memory can answer, and the call joins no wave. Otherwise the key is copied before the
    * call returns.
    */
-  get(key: Bytes, options: ReadOptions): OwnBytes | undefined | Promise<OwnBytes | undefined> {
+  get(key: Bytes, options: ReadOptions): Got {
     if (options !== NO_OPTIONS) checkReadNames(options);
     throwIfAborted(options.signal);
     const bytes = keyBytes(key);
-    const turn = this.#context.turns.wait(1);
-    if (turn !== undefined) return this.#getAfter(turn, heldKeyBytes(key, bytes), ownedRead(options));
-    const found = this.#find(bytes, options.family, options, 'files');
-    return found === NOT_RESIDENT ? this.#load(heldKeyBytes(key, bytes), ownedRead(options)) : found;
+    const waves = options.atLeast === undefined ? this.#waves : undefined;
+    return waves?.wants(bytes) === true
+      ? waves.join(bytes, ownedRead(options))
+      : this.#get(key, bytes, options);
+  }
+
+  /** Resolves when all gets that have joined a wave were made. */
+  async rest(): Promise<void> {
+    await this.#waves?.rest();
   }
 
   /** Returns the timestamp of the visible version of a key in the newest state of `view`, or of a newer view. */
@@ -220,9 +236,11 @@ export class Reader {
     const values = new Array<OwnBytes | undefined>(all.length);
     const now = this.#nowOf(family);
     const pace = new Pace(clock, KEYS_PER_LOOK);
+    const hashes = all.length < PREFETCHED_MIN ? undefined : new KeyHashes(all.length);
     for (const [index, key] of all.entries()) {
+      if (hashes !== undefined && index % PREFETCHED_MAX === 0) this.#prefetch(all, index, hashes);
       const state = stateOf(start.view, key);
-      const found = this.#points.peek(state, family, key, start.timestamp, now, 'memory');
+      const found = this.#points.peek(state, family, key, start.timestamp, now, 'memory', hashes?.at(index));
       if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, family, state)))
         return this.#loadMany(new KeyList(all), ownedRead(options), turns.goOn(all.length));
       values[index] = found;
@@ -305,22 +323,38 @@ export class Reader {
     );
   }
 
+  /** `bytes` are those of `key`; for `hash` see {@link PointReads.peek}. */
+  #get(key: Bytes, bytes: Uint8Array, options: ReadOptions, hash?: Hash64): Got {
+    const turn = this.#context.turns.wait(1);
+    if (turn !== undefined) return this.#getAfter(turn, heldKeyBytes(key, bytes), ownedRead(options));
+    const found = this.#find(bytes, options.family, options, 'files', hash);
+    return found === NOT_RESIDENT ? this.#load(heldKeyBytes(key, bytes), ownedRead(options)) : found;
+  }
+
+  /** Hashes the next keys, from a place on, and prefetches their rows. */
+  #prefetch(keys: readonly Uint8Array[], from: number, hashes: KeyHashes): void {
+    const to = Math.min(from + PREFETCHED_MAX, keys.length);
+    for (let place = from; place < to; place += 1) hashes.set(place, keys[place] as Uint8Array);
+    this.#points.prefetch(hashes, from, to);
+  }
+
   /** Returns what `get` would if that takes no wait, else NOT_RESIDENT. */
   #find(
     key: Uint8Array,
     familyName: string | undefined,
     { asOf, atLeast }: ReadOptions,
     reach: Reach,
+    hash?: Hash64,
   ): Peeked {
     if (atLeast !== undefined) return NOT_RESIDENT;
     const family = this.#context.family(familyName);
     const view = this.#context.source.view();
     const state = stateOf(view, key);
     const now = this.#nowOf(family);
-    if (asOf === undefined) return this.#points.peek(state, family, key, undefined, now, reach);
+    if (asOf === undefined) return this.#points.peek(state, family, key, undefined, now, reach, hash);
     const timestamp = this.#timestampNow(asOf, view);
     if (timestamp === undefined || timestamp > settledTimestamp(state.head)) return NOT_RESIDENT;
-    return this.#points.peek(state, family, key, timestamp, now, reach);
+    return this.#points.peek(state, family, key, timestamp, now, reach, hash);
   }
 
   async #beginScanLater(options: ScanOptions, interval: KeyInterval): Promise<RangeScan> {

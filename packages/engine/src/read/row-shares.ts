@@ -70,6 +70,11 @@ export class RowShares {
     this.#first.prefetch(low);
   }
 
+  /** See {@link RowCache.prefetchMany}; of the first share. */
+  prefetchMany(hashes: Int32Array, count: number): number {
+    return this.#first.prefetchMany(hashes, count);
+  }
+
   /** Returns the cache that has the row of a key, and shows it. */
   find(space: number, key: Uint8Array, low: number, high: number): RowCache | undefined {
     if (this.#first.find(space, key, low, high)) return this.#first;

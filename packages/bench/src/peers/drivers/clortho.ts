@@ -24,10 +24,6 @@ export function driverOf(store: Store): Driver {
       }),
     put: (key, value) => store.put(key, value),
     get: (key) => store.get(key),
-    read(key) {
-      const value = store.peek(key);
-      return value === NOT_RESIDENT ? store.get(key) : value;
-    },
     getSync(key) {
       const value = store.peek(key);
       if (value === NOT_RESIDENT) throw new Error('memory cannot answer');

@@ -20,7 +20,7 @@ export async function openHashedReads(opening: Opening): Promise<Driver> {
   });
   const rows = new HashedRows(count);
   await driver.scan((key, value) => rows.set(key as Uint8Array, value));
-  return { ...driver, read: (key) => rows.get(key as Uint8Array) ?? driver.read?.(key) };
+  return { ...driver, read: (key) => rows.get(key as Uint8Array) ?? driver.get(key) };
 }
 
 /** Open addressing, at most half full; no key begins with a zero. */

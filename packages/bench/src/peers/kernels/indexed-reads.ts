@@ -9,7 +9,7 @@ import { Places } from './places.ts';
 export async function openIndexedReads(opening: Opening): Promise<Driver> {
   const driver = await openClortho(opening);
   const places = new Places((await decodedFile(driver)).blocks);
-  return { ...driver, read: (key) => places.get(key as Uint8Array) ?? driver.read?.(key) };
+  return { ...driver, read: (key) => places.get(key as Uint8Array) ?? driver.get(key) };
 }
 
 /** Opens it over the least of commits and merges, and keeps it true: both halves of a store at their best. */

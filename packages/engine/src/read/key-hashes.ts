@@ -1,0 +1,30 @@
+/** The hashes of keys that are read one after the other: made once, to prefetch by and to look up by. */
+import { type Hash64, hashBytes } from '@clortho/base';
+
+/** See the module. */
+export class KeyHashes {
+  /** Of each key the low half, then the high one. */
+  readonly halves: Int32Array;
+  readonly #hash: Hash64 = { low: 0, high: 0 };
+
+  /** Has room for so many keys. */
+  constructor(count: number) {
+    this.halves = new Int32Array(2 * count);
+  }
+
+  /** Takes in the key of a place. */
+  set(place: number, key: Uint8Array): void {
+    const hash = this.#hash;
+    hashBytes(key, 0, key.length, hash);
+    this.halves[2 * place] = hash.low;
+    this.halves[2 * place + 1] = hash.high;
+  }
+
+  /** Returns the hash of the key of a place, until the next call. */
+  at(place: number): Hash64 {
+    const hash = this.#hash;
+    hash.low = (this.halves[2 * place] as number) >>> 0;
+    hash.high = (this.halves[2 * place + 1] as number) >>> 0;
+    return hash;
+  }
+}
