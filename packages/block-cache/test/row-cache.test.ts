@@ -42,6 +42,26 @@ describe('RowCache', () => {
     },
   );
 
+  it.each([0, 200, 20_000, 2_000_000])(
+    'prefetches the rows that it has in %i bytes, and leaves the other hashes in their order',
+    (bytesMax) => {
+      const cache = new RowCache({ bytesMax, rowFraction: 1 / 2 });
+      const keys = Array.from({ length: 1000 }, (_, number) => keyOf(number));
+      for (const key of keys.filter((_, number) => number % 3 > 0))
+        put(cache, 1, key, { since: 1, until: 2, mark: 0, value: valueOf(8, 1) });
+      const halvesOf = (key: Uint8Array): number[] => {
+        hashBytes(key, 0, key.length, hash);
+        return [hash.low | 0, hash.high | 0];
+      };
+      const hashes = Int32Array.from(keys.flatMap(halvesOf));
+      const before = cache.stats();
+      const left = cache.prefetchMany(hashes, keys.length);
+      expect(cache.stats()).toEqual(before);
+      const absent = keys.filter((key) => find(cache, 1, key) === undefined);
+      expect([...hashes.subarray(0, 2 * left)]).toEqual(absent.flatMap(halvesOf));
+    },
+  );
+
   it('takes a value that it has just found, although that makes room by moving it', () => {
     const cache = new RowCache({ bytesMax: 20_000 });
     for (let number = 0; number < 2000; number += 1) {

@@ -9,7 +9,7 @@
  *
  * Invariants:
  * - A get of a wave is an ordinary one that is made later, with copies of its key and options: the wave decides nothing about its answer.
- * - No more than {@link CREDIT_MAX} wait, and the clock is looked at before each wave.
+ * - No more than {@link WAVES_MAX} waves wait, and the clock is looked at before each.
  */
 import { type Hash64, Rounds } from '@clortho/base';
 import type { OwnBytes, ReadOptions } from '../api.ts';
@@ -30,6 +30,7 @@ const WAVE_COST = 8;
 const CREDIT_MAX = 2048;
 /** After so many gets without credit, a wave is tried. */
 const PATIENCE = 2048;
+const WAVES_MAX = 32;
 const SPARE_WAVES_MAX = 8;
 
 /** See the module. */
@@ -56,7 +57,7 @@ export class GetWaves {
 
   /** Counts a get, and tells whether it is to {@link GetWaves.join}. */
   wants(key: Uint8Array): boolean {
-    if (key.length > KEY_BYTES_MAX) return false;
+    if (key.length > KEY_BYTES_MAX || this.#waiting.length >= WAVES_MAX) return false;
     this.#credit = this.#credit > -PATIENCE ? this.#credit - 1 : PREFETCHED_MAX;
     return this.#credit >= 0;
   }
@@ -85,8 +86,7 @@ export class GetWaves {
     if (turn !== undefined) await turn;
     const wave = this.#waiting.shift() as Wave;
     const earned = 2 * this.#points.prefetch(wave.hashes, 0, wave.count) - WAVE_COST;
-    const room = CREDIT_MAX - PREFETCHED_MAX * this.#waiting.length;
-    this.#credit = Math.min(room, Math.max(0, this.#credit) + earned);
+    this.#credit = Math.min(CREDIT_MAX, Math.max(0, this.#credit) + earned);
     await wave.release();
     if (this.#spare.length < SPARE_WAVES_MAX) this.#spare.push(wave);
   }

@@ -1,0 +1,196 @@
+/** Gets that come together are made in waves while that pays, and answer as they would one by one. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom } from '@clortho/base';
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { type OpenOptions, open, type ReadOptions, type Store } from '../../src/index.ts';
+import { type Get, GetWaves } from '../../src/read/get-waves.ts';
+import { PointReads } from '../../src/read/point-reads.ts';
+import { codeOf, text } from '../support/answers.ts';
+
+const KEY = encodeUtf8('key');
+
+/** Waves over nothing: every key has a row, or none has. */
+function newWaves(get: Get = () => undefined) {
+  const world = { hasRows: true, sizes: [] as number[], turn: undefined as Promise<void> | undefined };
+  const prefetch = (_: unknown, from: number, to: number): number => {
+    world.sizes.push(to - from);
+    return world.hasRows ? to - from : 0;
+  };
+  const waves = new GetWaves({ prefetch }, { look: () => world.turn }, get);
+  /** Returns the share of so many gets that have joined. */
+  const run = async (callers: number, gets: number): Promise<number> => {
+    let [made, joined] = [0, 0];
+    const call = async (): Promise<void> => {
+      while (made++ < gets) {
+        const joins = waves.wants(KEY);
+        joined += Number(joins);
+        await (joins ? waves.join(KEY, {}) : Promise.resolve());
+      }
+    };
+    await Promise.all(Array.from({ length: callers }, call));
+    return joined / gets;
+  };
+  return { waves, world, run };
+}
+
+describe('waves', () => {
+  it('take the gets of many callers whose rows are found, and hardly any others', async () => {
+    const { world, run } = newWaves();
+    expect(await run(1, 50_000)).toBeLessThan(0.01);
+    expect(await run(4, 50_000)).toBeLessThan(0.05);
+    expect(await run(256, 50_000)).toBeGreaterThan(0.9);
+    world.hasRows = false;
+    expect(await run(256, 100_000)).toBeLessThan(0.06);
+    world.hasRows = true;
+    expect(await run(32, 50_000)).toBeGreaterThan(0.9);
+    expect(await run(1, 50_000)).toBeLessThan(0.02);
+  });
+
+  it('hold a bounded number, wait for the next turn, and leave long keys alone', async () => {
+    const { waves, world, run } = newWaves();
+    await run(256, 50_000);
+    expect(waves.wants(new Uint8Array(257))).toBe(false);
+    let endTurn = (): void => undefined;
+    world.turn = new Promise((resolve) => {
+      endTurn = resolve;
+    });
+    world.sizes = [];
+    const joined = Array.from({ length: 200_000 }).flatMap(() =>
+      waves.wants(KEY) ? [waves.join(KEY, {})] : [],
+    );
+    expect(joined.length).toBeGreaterThan(1000);
+    expect(joined.length).toBeLessThanOrEqual(2048);
+    await new Promise(setImmediate);
+    expect(world.sizes).toEqual([]);
+    endTurn();
+    await Promise.all(joined);
+    expect(Math.max(...world.sizes)).toBe(64);
+  });
+
+  it('make every get with its own key, hash, options and context, whatever the others throw or call', async () => {
+    const context = new AsyncLocalStorage<number>();
+    onTestFinished(() => context.disable());
+    const describeGet = (key: Uint8Array, { family }: ReadOptions, { low, high }: Hash64): string =>
+      `${key.join()} ${family} ${low} ${high} ${context.getStore()}`;
+    const { waves } = newWaves((key, options, hash) => {
+      // As a merge operator may, while key and hash are in use.
+      if (options.family !== undefined) void waves.join(KEY, {});
+      if (key[0] === 0) throw new Error(describeGet(key, options, hash));
+      return encodeUtf8(describeGet(key, options, hash)) as Uint8Array<ArrayBuffer>;
+    });
+    const anyKey = fc.oneof(fc.uint8Array({ maxLength: 3 }), fc.uint8Array({ maxLength: 256 }));
+    await fc.assert(
+      fc.asyncProperty(fc.array(anyKey, { maxLength: 200 }), async (keys) => {
+        const expected: string[] = [];
+        const answers = keys.map((key, at) =>
+          context.run(at, () => {
+            const [options, hash, given] = [{ family: `${at}` }, { low: 0, high: 0 }, key.slice()];
+            hashBytes(key, 0, key.length, hash);
+            expected.push(describeGet(key, options, hash));
+            const answer = waves.join(given, options).then(text, (error: Error) => error.message);
+            given.fill(7);
+            return answer;
+          }),
+        );
+        expect(await Promise.all(answers)).toEqual(expected);
+      }),
+    );
+  });
+});
+
+describe('a store with many callers', () => {
+  const ROWS = 6000;
+  const keyOf = (number: number): string => `k${number}${'x'.repeat(number % 5)}`;
+
+  /** Rows in Current of two families, which were read until gets join waves. */
+  async function newStore(own: OpenOptions = {}) {
+    const store = await open('memory:', { compaction: 'manual', families: { other: {} }, ...own });
+    onTestFinished(() => store.close());
+    const puts = ['default', 'other'].flatMap((family) =>
+      Array.from({ length: ROWS }, (_, number) => ({
+        type: 'put' as const,
+        family,
+        key: keyOf(number),
+        value: `${family} ${number}`,
+      })),
+    );
+    const { timestamp } = await store.write(puts);
+    await store.compact();
+    const prefetch = vi.spyOn(PointReads.prototype, 'prefetch');
+    onTestFinished(() => prefetch.mockRestore());
+    for (let round = 0; round < 300; round += 1) await getSome(store);
+    const prefetched = (): number => prefetch.mock.results.reduce((sum, { value }) => sum + Number(value), 0);
+    prefetch.mockClear();
+    return { store, timestamp, prefetched };
+  }
+
+  const getSome = (store: Store): Promise<unknown[]> =>
+    Promise.all(Array.from({ length: 100 }, (_, number) => store.get(keyOf(number)).then(text)));
+
+  it.each([256 * 2 ** 20, 2 ** 20])(
+    'answers with what was written, beside commits and merges, with a cache of %i bytes',
+    async (cacheBytes) => {
+      const { store, timestamp, prefetched } = await newStore({ cacheBytes });
+      const written = new Map<string, string | undefined>();
+      const random = seededRandom(cacheBytes);
+      const wrong: string[] = [];
+      // Each has keys of its own, and one piece of memory for all of them.
+      const call = async (caller: number): Promise<void> => {
+        const memory = Buffer.alloc(16);
+        for (let step = 0; step < 1500; step += 1) {
+          const number = caller + 60 * randomBelow(random, ROWS / 60);
+          const family = randomBelow(random, 2) === 0 ? 'default' : 'other';
+          const [name, kind] = [`${family} ${number}`, randomBelow(random, 200)];
+          const key = memory.subarray(0, memory.write(keyOf(number)));
+          if (kind < 2) {
+            written.set(name, kind === 0 ? undefined : `${step}`);
+            await (kind === 0 ? store.del(key, { family }) : store.put(key, `${step}`, { family }));
+            continue;
+          }
+          const options = { family, asOf: kind < 20 ? timestamp : undefined };
+          const expected = kind < 20 || !written.has(name) ? name : written.get(name);
+          const got = store.get(key, options);
+          memory.fill(0);
+          Object.assign(options, { family: 'none', asOf: 1 });
+          if (text(await got) !== expected) wrong.push(name);
+          if (caller === 0 && step % 500 === 250) await store.compact();
+        }
+      };
+      await Promise.all(Array.from({ length: 60 }, (_, caller) => call(caller)));
+      expect(wrong).toEqual([]);
+      expect(prefetched()).toBeGreaterThan(cacheBytes > 2 ** 20 ? 30_000 : 100);
+    },
+  );
+
+  it('prefetches for getMany the rows that are known and those of the hash index', async () => {
+    const { store, prefetched } = await newStore({ cacheBytes: 8 * 2 ** 20 });
+    const numbers = Array.from({ length: ROWS + 300 }, (_, number) => (number * 11) % (ROWS + 300));
+    const readAll = async (): Promise<void> => {
+      for (let from = 0; from < numbers.length; from += 150) {
+        const some = numbers.slice(from, from + 150);
+        const values = await store.getMany(some.map(keyOf), { family: 'other' });
+        expect(values.map(text)).toEqual(some.map((one) => (one < ROWS ? `other ${one}` : undefined)));
+      }
+    };
+    await readAll();
+    await readAll();
+    const before = prefetched();
+    await readAll();
+    expect((await store.stats()).hashIndex.hits).toBeGreaterThan(1000);
+    expect(prefetched() - before).toBeGreaterThan(0.9 * ROWS);
+    expect(prefetched() - before).toBeLessThan(ROWS + 30);
+  });
+
+  it('fails a get alone, and answers those that were made before it was closed', async () => {
+    const { store, prefetched } = await newStore();
+    const refused = codeOf(() => store.get('k0', { family: 'none' }));
+    const answers = getSome(store);
+    const closing = store.close();
+    expect(await codeOf(() => store.get('k0'))).toBe('CLORTHO_CLOSED');
+    expect(await refused).not.toBe('none');
+    expect(await answers).toEqual(Array.from({ length: 100 }, (_, number) => `default ${number}`));
+    await closing;
+    expect(prefetched()).toBeGreaterThanOrEqual(100);
+  });
+});
