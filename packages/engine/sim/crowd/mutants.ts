@@ -6,7 +6,7 @@ const LINEAGES = 'engine/dist/read/lineages.js';
 const RUNS_MAX = 400;
 
 /** Seeds in which mutants show: between them, all of them. */
-export const KEPT_SEEDS: readonly number[] = [1, 2, 5, 17, 18, 25, 34, 51, 68, 84, 90, 534, 622];
+export const KEPT_SEEDS: readonly number[] = [1, 2, 5, 17, 18, 22, 25, 34, 35, 51, 54, 68, 84, 90, 621, 622];
 
 const mutant = (name: string, file: string, find: string, replace: string): Mutant => ({
   name,

@@ -174,11 +174,13 @@ describe('a store with many callers', () => {
       }
     };
     await readAll();
+    const [before, earlier] = [prefetched(), await store.stats()];
     await readAll();
-    const before = prefetched();
-    await readAll();
-    expect((await store.stats()).hashIndex.hits).toBeGreaterThan(1000);
-    expect(prefetched() - before).toBeGreaterThan(0.9 * ROWS);
+    const { rowCache, hashIndex } = await store.stats();
+    const [known, indexed] = [rowCache.hits - earlier.rowCache.hits, hashIndex.hits - earlier.hashIndex.hits];
+    expect(Math.min(known, indexed)).toBeGreaterThan(1000);
+    // Some blocks are indexed between the prefetch of a row and its read.
+    expect(prefetched() - before).toBeGreaterThan(0.95 * (known + indexed));
     expect(prefetched() - before).toBeLessThan(ROWS + 30);
   });
 
