@@ -72,6 +72,8 @@ export class Committer {
   readonly #ahead: Promise<void>[] = [];
   /** The groups that left the queue and are not settled. */
   readonly #underway = new Set<readonly Pending[]>();
+  /** Whether the last group had conditions, and left batches behind that could not join: those wait for nothing of it before their upload. */
+  #wasCut = false;
   readonly #abandoned = new AbortController();
 
   /** Creates an idle committer. */
@@ -143,9 +145,9 @@ export class Committer {
     const group = this.#queue.takeGroup();
     const beganMs = this.#clock.monotonic();
     const isShared = sharesConditions(group);
-    // Who waits behind it could not join, and need not wait for its upload.
-    const goesAhead = isShared ? this.#queue.batches.length > 0 : group[0]?.isAlone === true;
-    if (isShared) await this.#dropBroken(group, goesAhead);
+    this.#wasCut = isShared && this.#queue.batches.length > 0;
+    const goesAhead = this.#wasCut || group[0]?.isAlone === true;
+    if (isShared) await this.#dropBroken(group);
     const files = await this.#encodeGroup(group);
     if (files !== undefined) {
       const uploaded = this.#uploader.upload(files);
@@ -172,7 +174,7 @@ export class Committer {
   async #gather(): Promise<void> {
     const isSmall = (): boolean => this.#queue.bytes < GATHER_BYTES_MAX;
     const gathers = (): boolean => isSmall() && this.#queue.isOpen();
-    if (this.#underway.size > 0 && gathers()) await this.#committing;
+    if (this.#underway.size > 0 && !this.#wasCut && gathers()) await this.#committing;
     if (!(await this.#answers.given()) || !gathers()) return;
     const beganMs = this.#clock.monotonic();
     for (let count = 0; isSmall() && count < this.#queue.batches.length; ) {
@@ -201,13 +203,13 @@ export class Committer {
 
   /**
    * Takes those out of a group whose conditions do not hold after the commits before it: at its swap, each would have the others make their files again.
-   * A group that `goesAhead` does not wait for those commits if all of its conditions hold without them.
+   * It does not wait for those commits if all conditions hold without them.
    */
-  async #dropBroken(group: Pending[], goesAhead: boolean): Promise<void> {
+  async #dropBroken(group: Pending[]): Promise<void> {
     const { keeper } = this.#context;
     const isBehind = this.#underway.size > 0;
     this.#underway.add(group);
-    if (goesAhead && isBehind && (await allHold(group, keeper.view, this.#clock.now()))) return;
+    if (isBehind && (await allHold(group, keeper.view, this.#clock.now()))) return;
     await this.#committing;
     await askConditions(group, keeper.view, this.#clock.now());
     this.#queue.release(group.filter((pending) => !isWanted(pending)));

@@ -20,6 +20,7 @@ import type {
 } from '../api.ts';
 import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
+import { checkOutsideFilter } from '../catalog/filter-guard.ts';
 import { checkKeys, heldKeyBytes, keyBytes } from '../input/bytes.ts';
 import { KeyList } from '../input/key-list.ts';
 import { checkReadNames } from '../input/known-options.ts';
@@ -133,9 +134,9 @@ export class Reader {
     throwIfAborted(options.signal);
     const bytes = keyBytes(key);
     const waves = options.atLeast === undefined ? this.#waves : undefined;
-    return waves?.wants(bytes) === true
-      ? waves.join(bytes, ownedRead(options))
-      : this.#get(key, bytes, options);
+    if (waves?.wants(bytes) !== true) return this.#get(key, bytes, options);
+    checkOutsideFilter();
+    return waves.join(bytes, ownedRead(options));
   }
 
   /** Resolves when all gets that have joined a wave were made. */
@@ -338,6 +339,20 @@ export class Reader {
     this.#points.prefetch(hashes, from, to);
   }
 
+  /** Yields keys, and prefetches the rows of the next ones. */
+  *#prefetching(keys: KeyList): Generator<Uint8Array, void, undefined> {
+    const hashes = new KeyHashes(PREFETCHED_MAX);
+    const next: Uint8Array[] = [];
+    let left = keys.length;
+    for (const key of keys) {
+      left -= 1;
+      if (next.push(key) < PREFETCHED_MAX && left > 0) continue;
+      this.#prefetch(next, 0, hashes);
+      for (const one of next) yield one;
+      next.length = 0;
+    }
+  }
+
   /** Returns what `get` would if that takes no wait, else NOT_RESIDENT. */
   #find(
     key: Uint8Array,
@@ -407,7 +422,7 @@ export class Reader {
       const asOf = await this.#settle(view, options, keys);
       const values = new Array<OwnBytes | undefined>(keys.length);
       await new Lookups(values, resolvingTo(this.#points.toValue), this.#context, options.signal).run(
-        keys,
+        keys.length < PREFETCHED_MIN ? keys : this.#prefetching(keys),
         (key, place) => {
           const state = stateOf(asOf.view, key);
           const found = this.#points.peek(state, family, key, asOf.timestamp, now, 'memory');

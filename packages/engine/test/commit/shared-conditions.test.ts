@@ -213,6 +213,17 @@ describe('conditions of batches that have a key in common', () => {
     expect(await rowsOf(store.scan({ lt: 't' }))).toEqual(['a=', 'b=', 'cursor=e', 'd=', 'e=']);
   });
 
+  it('are uploaded side by side also where only two wait', async () => {
+    const { store, far } = await newScene();
+    const gate = newGate();
+    onTestFinished(() => gate.open());
+    far.onPut = () => gate.wait();
+    const writes = ['a', 'b'].map((event) => noteEvent(store, event));
+    await expect.poll(() => far.puts).toBe(2);
+    gate.open();
+    expect(await Promise.all(writes)).toEqual(['none', 'none']);
+  });
+
   it('upload nothing where they fail without the commits under way', async () => {
     const { store, far } = await newScene();
     const writes = ['a', 'taken', 'taken', 'b'].map((event) => noteEvent(store, event));

@@ -73,9 +73,10 @@ describe('waves', () => {
     onTestFinished(() => context.disable());
     const describeGet = (key: Uint8Array, { family }: ReadOptions, { low, high }: Hash64): string =>
       `${key.join()} ${family} ${low} ${high} ${context.getStore()}`;
+    const inner: Promise<unknown>[] = [];
     const { waves } = newWaves((key, options, hash) => {
       // As a merge operator may, while key and hash are in use.
-      if (options.family !== undefined) void waves.join(KEY, {});
+      if (options.family !== undefined) inner.push(waves.join(KEY, {}));
       if (key[0] === 0) throw new Error(describeGet(key, options, hash));
       return encodeUtf8(describeGet(key, options, hash)) as Uint8Array<ArrayBuffer>;
     });
@@ -94,6 +95,7 @@ describe('waves', () => {
           }),
         );
         expect(await Promise.all(answers)).toEqual(expected);
+        await Promise.all(inner.splice(0));
       }),
     );
   });
@@ -181,7 +183,23 @@ describe('a store with many callers', () => {
     expect(Math.min(known, indexed)).toBeGreaterThan(1000);
     // Some blocks are indexed between the prefetch of a row and its read.
     expect(prefetched() - before).toBeGreaterThan(0.95 * (known + indexed));
-    expect(prefetched() - before).toBeLessThan(ROWS + 30);
+    const again = prefetched();
+    await store.getMany(numbers.map(keyOf), { family: 'other' });
+    expect(prefetched() - again).toBeGreaterThan(0.9 * ROWS);
+  });
+
+  it('refuses a get of a row filter, which would call that again', async () => {
+    const { store } = await newStore();
+    const inner: Promise<string>[] = [];
+    const keep = (): boolean => {
+      if (inner.length < 1000) inner.push(codeOf(() => store.get('k', { family: 'filtered' })));
+      return true;
+    };
+    await store.createFamily('filtered', { filter: { name: 'reads', version: 1, keep } });
+    await store.put('k', 'v', { family: 'filtered' });
+    await getSome(store);
+    await store.get('k', { family: 'filtered' });
+    expect(new Set(await Promise.all(inner))).toEqual(new Set(['CLORTHO_INVALID']));
   });
 
   it('fails a get alone, and answers those that were made before it was closed', async () => {
