@@ -1,6 +1,6 @@
 /** Gets that come together are made in waves while that pays, and answer as they would one by one. */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom } from '@clortho/base';
+import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom, systemClock } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open, type ReadOptions, type Store } from '../../src/index.ts';
@@ -203,14 +203,19 @@ describe('a store with many callers', () => {
   });
 
   it('fails a get alone, and answers those that were made before it was closed', async () => {
-    const { store, prefetched } = await newStore();
+    // No turn is ever over: who waits for the next may find the store closed.
+    const { store, prefetched } = await newStore({
+      clock: { ...systemClock, monotonic: () => 0 },
+      tuning: { headFileBytes: 0 },
+    });
     const refused = codeOf(() => store.get('k0', { family: 'none' }));
-    const answers = getSome(store);
+    const answers = Promise.all(Array.from({ length: 15 }, () => getSome(store)));
     const closing = store.close();
     expect(await codeOf(() => store.get('k0'))).toBe('CLORTHO_CLOSED');
     expect(await refused).not.toBe('none');
-    expect(await answers).toEqual(Array.from({ length: 100 }, (_, number) => `default ${number}`));
+    for (const some of await answers)
+      expect(some).toEqual(Array.from({ length: 100 }, (_, number) => `default ${number}`));
     await closing;
-    expect(prefetched()).toBeGreaterThanOrEqual(100);
+    expect(prefetched()).toBeGreaterThanOrEqual(1500);
   });
 });
