@@ -206,7 +206,7 @@ describe('a store with many callers', () => {
     // No turn is ever over: who waits for the next may find the store closed.
     const { store, prefetched } = await newStore({
       clock: { ...systemClock, monotonic: () => 0 },
-      tuning: { headFileBytes: 0 },
+      tuning: { headFileBytes: 0, threads: 0 },
     });
     const refused = codeOf(() => store.get('k0', { family: 'none' }));
     const answers = Promise.all(Array.from({ length: 15 }, () => getSome(store)));
