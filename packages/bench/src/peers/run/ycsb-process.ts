@@ -64,9 +64,10 @@ function prepare(records: Records, workload: string, seed: number): (seconds: nu
   );
   const noise = Buffer.alloc(NOISE_BYTES);
   for (let at = 0; at < NOISE_BYTES; at += 4) noise.writeUInt32LE(random.uint32(), at);
-  /** Makes a value of the record that was asked for: noise as no row near it has. */
-  const renewed = ({ value, number }: Caller, at: number): Buffer => {
-    const from = (at * VALUE_NOISE_BYTES) % (NOISE_BYTES - VALUE_NOISE_BYTES);
+  let from = 0;
+  /** Makes a value of the record that was asked for: noise as no row near it has, also when the operations that were drawn come again. */
+  const renewed = ({ value, number }: Caller): Buffer => {
+    from = (from + VALUE_NOISE_BYTES) % (NOISE_BYTES - VALUE_NOISE_BYTES);
     noise.copy(value, 4, from, from + VALUE_NOISE_BYTES);
     value.writeUInt32LE(number, 0);
     return value;
@@ -85,13 +86,13 @@ function prepare(records: Records, workload: string, seed: number): (seconds: nu
       case 'read':
         return read(driver, key);
       case 'update':
-        return driver.put(key, renewed(caller, at));
+        return driver.put(key, renewed(caller));
       case 'insert':
-        return records.insert(renewed(caller, at));
+        return records.insert(renewed(caller));
       case 'scan':
         return records.scan(number, rows[at] as number);
       case 'read-modify-write':
-        return readModifyWrite(driver, key, renewed(caller, at), number);
+        return readModifyWrite(driver, key, renewed(caller), number);
     }
   };
   const check = (answer: unknown, count: number, index: number): void => {
