@@ -1,11 +1,12 @@
 /**
- * Which keys were written here lately, as far as two filters tell.
+ * Which keys were written here lately, as far as pairs of filters tell.
  *
  *     timestamps ──────────┬───────────────────┬──────────────▶
  *       neither filter has │ the older one has │ the newer one
  *       these keys         │ all keys of these │ has all of these      once it is full, it becomes the older one
  *
- * A read that knows when its key was written last need not ask every run that came later whether it has it.
+ * A read that knows when its key was written last need not ask every run that came later whether it has it. Where a large pair cannot tell, a small one is
+ * asked, of the last few commits: else the mistakes of the first would open each of their runs, which are merged away a moment later.
  *
  * Invariants:
  * - A key that was written above the timestamp that is returned is never overlooked; one that was not may seem to have been.
@@ -18,9 +19,39 @@ import { NEVER } from '@clortho/sst';
 const BITS_PER_KEY = 16;
 /** All words are gone through at once when a filter is full. */
 const WORDS_MAX = 2 ** 19;
+/** Of the large pair, for the small one. */
+const SMALL_FRACTION = 1 / 32;
 
-/** See the module. */
+/** See the module. `low` and `high` are the halves of a key's hash, which the pairs take in opposite order: so they make other mistakes. */
 export class RecentKeys {
+  readonly #large: FilterPair;
+  readonly #small: FilterPair;
+
+  /** Knows nothing yet, and will take `bytesMax` bytes and a 32nd more at most, if those are 256 or more. */
+  constructor(bytesMax: number) {
+    this.#large = new FilterPair(bytesMax);
+    this.#small = new FilterPair(SMALL_FRACTION * bytesMax);
+  }
+
+  /** Takes in a key. Timestamps may come in any order. */
+  add(low: number, high: number, timestamp: number): void {
+    this.#large.add(low, high, timestamp);
+    this.#small.add(high, low, timestamp);
+  }
+
+  /** Has the processor fetch what {@link writtenUpTo} begins with. */
+  prefetch(low: number): void {
+    this.#large.prefetch(low);
+  }
+
+  /** Returns a timestamp above which a key was not taken in; `NEVER` if it may have been just now. */
+  writtenUpTo(low: number, high: number): number {
+    const upTo = this.#large.writtenUpTo(low, high);
+    return upTo === NEVER ? this.#small.writtenUpTo(high, low) : upTo;
+  }
+}
+
+class FilterPair {
   /** How many words a filter has, a power of two. */
   readonly #words: number;
   /** The words of both filters in turns, so that a key has one place of memory: the newer one's, the older one's. */
@@ -32,28 +63,26 @@ export class RecentKeys {
   #last = 0;
   #count = 0;
 
-  /** Knows nothing yet, and will take `bytesMax` bytes at most, if those are 8 or more. */
   constructor(bytesMax: number) {
     this.#words = 2 ** Math.floor(Math.log2(Math.min(WORDS_MAX, Math.max(1, bytesMax / 8))));
   }
 
-  /** Takes in a key by its hash. Timestamps may come in any order. */
   add(low: number, high: number, timestamp: number): void {
     this.#filters ??= new Int32Array(2 * this.#words);
     const filters = this.#filters;
     if (this.#count >= (this.#words * 32) / BITS_PER_KEY) this.#turn(filters);
     const newer = 2 * (low & (this.#words - 1));
-    filters[newer] = (filters[newer] as number) | bitsOf(high);
-    this.#count += 1;
+    const word = (filters[newer] as number) | bitsOf(high);
+    // A key that is written again and again takes no more room.
+    if (word !== filters[newer]) this.#count += 1;
+    filters[newer] = word;
     if (timestamp > this.#last) this.#last = timestamp;
   }
 
-  /** Has the processor fetch the words of a key. */
   prefetch(low: number): void {
     if (this.#filters !== undefined) fetched[0] = this.#filters[2 * (low & (this.#words - 1))] as number;
   }
 
-  /** Returns a timestamp above which the key with this hash was not taken in; `NEVER` if it may have been just now. */
   writtenUpTo(low: number, high: number): number {
     const filters = this.#filters;
     if (filters === undefined) return 0;
