@@ -10,7 +10,7 @@
  *
  * Invariants:
  * - A key that was written above the timestamp that is returned is never overlooked; one that was not may seem to have been.
- * - Memory is never more than the budget.
+ * - Memory does not grow with what is written.
  */
 import { fetched } from '@clortho/base';
 import { NEVER } from '@clortho/sst';

@@ -32,6 +32,23 @@ describe('keys that were written lately', () => {
     }
   });
 
+  it('take no room when they are written again', () => {
+    const recent = new RecentKeys(1024);
+    for (let timestamp = 1; timestamp <= 10_000; timestamp += 1)
+      recent.add(...hashOf(timestamp % 100), timestamp);
+    const unwritten = othersOf(recent);
+    expect(unwritten.filter((upTo) => upTo === 0).length).toBeGreaterThan(0.99 * unwritten.length);
+  });
+
+  it('are told from the last commits, even those that the large filters mistake', () => {
+    const recent = new RecentKeys(64 * 1024);
+    // The newer of the large filters is nearly full.
+    for (let key = 0; key < 16_000; key += 1) recent.add(...hashOf(key), 1 + key);
+    const mistaken = othersOf(recent).filter((upTo) => upTo > 0);
+    expect(mistaken.length).toBeGreaterThan(100);
+    expect(mistaken.filter((upTo) => upTo === NEVER).length).toBeLessThan(0.05 * mistaken.length);
+  });
+
   it('keep reads of other keys from the runs that came since', async () => {
     const store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
     const put = (key: string, value: string): Promise<unknown> =>
@@ -48,6 +65,11 @@ describe('keys that were written lately', () => {
     await store.close();
   });
 });
+
+/** Returns what is said of keys that were never written. */
+function othersOf(recent: RecentKeys): number[] {
+  return Array.from({ length: 50_000 }, (_, index) => recent.writtenUpTo(...hashOf(100_000 + index)));
+}
 
 function hashOf(key: number): [number, number] {
   const low = Math.imul(key + 1, 0x9e3779b1);
