@@ -40,6 +40,7 @@ export function collectGroup(
   let at = step;
   if (at === ROW && !group.begun) {
     begin(cursor, group, asOf);
+    // Most keys have no other version, and nothing to search for.
     at = cursor.next();
   }
   while (at === ROW && group.holds(cursor)) at = takeOlder(cursor, group, asOf, lookUp);
@@ -60,14 +61,15 @@ export function collectGroupBackward(
   let at = step;
   if (at === ROW && !group.begun) {
     begin(cursor, group, asOf);
-    at = cursor.previous();
+    // The block before may have nothing but old versions.
+    at = asOf === undefined ? cursor.previous() : passBack(cursor, group, asOf);
   }
   while (at === ROW && group.holds(cursor)) at = takeNewer(cursor, group, asOf, lookUp);
   if (at !== BLOCKED) group.reverse();
   return at;
 }
 
-/** Takes the first version. Most keys have no other, and nothing to search for. */
+/** Takes the first version. */
 function begin(cursor: RowCursor, group: VersionGroup, asOf: number | undefined): void {
   group.begin(cursor);
   group.bytesPassed = bytesOf(cursor);
@@ -97,7 +99,11 @@ function takeNewer(cursor: RowCursor, group: VersionGroup, asOf?: number, lookUp
     if (cursor.kind !== MERGE) group.dropVersions();
     add(cursor, group, lookUp);
   }
-  const step = cursor.previous(group.isAnswered ? Number.NEGATIVE_INFINITY : asOf);
+  return passBack(cursor, group, group.isAnswered ? Number.NEGATIVE_INFINITY : asOf);
+}
+
+function passBack(cursor: RowCursor, group: VersionGroup, asOf: number): Step {
+  const step = cursor.previous(asOf);
   group.bytesPassed += cursor.bytesPassed ?? 0;
   return step;
 }

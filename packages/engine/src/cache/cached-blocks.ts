@@ -83,13 +83,13 @@ export class CachedBlocks implements Shareholder {
     for (let ordinal = first; ordinal < end; ordinal += 1) this.cache.protect(number + ordinal);
   }
 
-  /** Returns how many of the blocks `[first, end)` of a file are not cached. */
-  missing({ id }: FileEntry, first: number, end: number): number {
+  /** Returns how many of the blocks `[first, end)` of a file are not cached, but for those that it `skips`. */
+  missing({ id }: FileEntry, first: number, end: number, skips?: (ordinal: number) => boolean): number {
     const number = this.#numbers.get(id);
     if (number === undefined) return end - first;
     let missing = 0;
     for (let ordinal = first; ordinal < end; ordinal += 1)
-      if (!this.cache.has(number + ordinal)) missing += 1;
+      if (!this.cache.has(number + ordinal) && skips?.(ordinal) !== true) missing += 1;
     return missing;
   }
 

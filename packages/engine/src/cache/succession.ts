@@ -8,6 +8,7 @@
  *
  * Invariants:
  * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
+ * - One that is buried among old versions is wanted only if its first row was so before, and in a block that was read again and again.
  * - They are protected where that block was: a merge does not leave what is hot to the next scan.
  * - They are indexed, too, where most rows of the inputs were: output by output until a reader has fetched a block itself, then after all blocks.
  * - Inputs go early where memory is tight: they are not worth another block, nor the index.
@@ -111,7 +112,7 @@ export class Succession {
     const opened = await (bytes === undefined ? this.#openStored(file) : tables.written.open(file, bytes));
     if (opened === undefined) return false;
     const { sst, release } = opened;
-    const { wanted, hot } = await this.#inheritanceOf(sst, file.blocks);
+    const { wanted, hot } = await this.#inheritanceOf(file, sst);
     if (this.#isOver) tables.forget([file]);
     else this.#opened.push(file);
     const isHeir = wanted.length > 0 && !this.#isOver;
@@ -217,12 +218,15 @@ export class Succession {
     return !signal.aborted && this.#tables.get(file) === sst;
   }
 
-  async #inheritanceOf(sst: Sst, blocks: number): Promise<Inheritance> {
+  async #inheritanceOf(file: FileEntry, sst: Sst): Promise<Inheritance> {
     const wanted: Blocks[] = [];
     const hot = new Set<number>();
     const pace = new Pace(this.#clock, 16, SLICE_MS);
-    for (let ordinal = 0; ordinal < blocks && !this.#isOver; ordinal += 1) {
-      const rank = this.#rankOf(sst.firstKeyOf(ordinal));
+    for (let ordinal = 0; ordinal < file.blocks && !this.#isOver; ordinal += 1) {
+      const key = sst.firstKeyOf(ordinal);
+      const rank = this.#tables.isBuried(file, sst, ordinal)
+        ? this.#rankOfOld(key, sst.firstTimestampOf(ordinal))
+        : this.#rankOf(key);
       if (rank === 'protected') hot.add(ordinal);
       if (rank !== 'absent') {
         const last = wanted.at(-1);
@@ -245,6 +249,18 @@ export class Succession {
         else if (spans(sst, key)) return this.#rankIn(file, sst, key);
       }
       if (isCold) return 'absent';
+    }
+    return 'absent';
+  }
+
+  /** Asks the input that had an old version. A block with a newest one was cached for that, and one that was hardly used, by a scan on its way. */
+  #rankOfOld(key: Uint8Array, timestamp: number): Rank {
+    for (const file of this.#inputs) {
+      if (timestamp < file.minTimestamp || timestamp > file.maxTimestamp || !holdsKey(file, key)) continue;
+      const sst = this.#tables.isRead(file) ? this.#tables.get(file) : undefined;
+      const ordinal = sst?.blockOf(key, timestamp) ?? -1;
+      if (sst?.isBuried(ordinal) === true && this.#tables.blocks.isProtected(file, ordinal))
+        return 'protected';
     }
     return 'absent';
   }

@@ -32,6 +32,7 @@ export class Tables {
   /** What answers for outputs of merges that are not decoded yet. */
   readonly standIns: StandIns = new StandIns();
   readonly #hasCache: boolean;
+  readonly #isLog: (family: number) => boolean;
   readonly #numbers = new FileNumbers();
 
   /** Creates an empty set. */
@@ -48,6 +49,7 @@ export class Tables {
     this.blocks = blocks;
     this.readAhead = new ReadAheadBudget(blocks.stats.bytesMax);
     this.#hasCache = context.cacheBytes > 0;
+    this.#isLog = context.isLog;
   }
 
   /** As {@link StoredFiles.mayReadEarly}, for a block that has to wait in the cache. */
@@ -68,6 +70,11 @@ export class Tables {
   /** Tells whether all bytes of the file are in memory. */
   isWhole(file: Pick<FileEntry, 'id'>): boolean {
     return this.openFiles.find(file)?.isWhole === true;
+  }
+
+  /** Tells whether a block has only old versions, which are not worth memory before somebody asks for them. Of a log, they are what it is kept for. */
+  isBuried({ tier, family }: Pick<FileEntry, 'tier' | 'family'>, sst: Sst, ordinal: number): boolean {
+    return tier === 'delta' && sst.isBuried(ordinal) && !this.#isLog(family);
   }
 
   /** Forgets files that no new view will ask for; again, if an old one has. Stand-ins stay in memory until they are released. */

@@ -4,7 +4,7 @@
  * Invariants:
  * - Nothing is pushed out but blocks and open files on probation, and pages that have long been idle or are of files that were replaced. Warming stops
  *   before a budget is full of anything else, tails, blocks and disk each for itself.
- * - Each block is protected as it comes.
+ * - Each block is protected as it comes. None comes into memory that is buried among old versions.
  * - A call waits for those that are loading some of its keys from a file, and finds what they have fetched.
  */
 import {
@@ -96,8 +96,13 @@ export function toMemory(tables: Tables, signal: AbortSignal | undefined): Desti
     await pace.step();
   };
   /** As if all blocks were of one size. */
-  const missingOf = (file: FileEntry, first: number, end: number): number => {
-    const missing = isAtHand(tables, file) ? 0 : tables.blocks.missing(file, first, end);
+  const missingOf = (
+    file: FileEntry,
+    first: number,
+    end: number,
+    skips?: (ordinal: number) => boolean,
+  ): number => {
+    const missing = isAtHand(tables, file) ? 0 : tables.blocks.missing(file, first, end, skips);
     return missing && Math.ceil((missing * file.bytes) / file.blocks);
   };
   return {
@@ -116,11 +121,12 @@ export function toMemory(tables: Tables, signal: AbortSignal | undefined): Desti
         tables.blocks.protect(file, ordinal);
         return pace.step();
       };
+      const isBuried = (ordinal: number): boolean => tables.isBuried(file, sst, ordinal);
       const load = async (): Promise<number> =>
-        claim(1) ? sst.loadBlocks(first, end, claim, signal, onLoaded) : 0;
+        claim(1) ? sst.loadBlocks(first, end, claim, signal, onLoaded, isBuried) : 0;
       const bytes = await afterOthers(sst, keys, load, signal);
       await protect(part); // Readers may have loaded some.
-      return { bytes, missingBytes: missingOf(file, first, end) };
+      return { bytes, missingBytes: missingOf(file, first, end, isBuried) };
     },
   };
 }

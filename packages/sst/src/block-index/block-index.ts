@@ -138,6 +138,13 @@ export class BlockIndex {
     );
   }
 
+  /** Tells whether two blocks begin with the same key. Throws as {@link partitionOf}. */
+  beginAlike(ordinal: number, other: number): boolean {
+    const one = this.partitionOf(ordinal);
+    const { firstKeys, firstBlock } = this.partitionOf(other);
+    return compareKeysAt(one.firstKeys, ordinal - one.firstBlock, firstKeys, other - firstBlock) === 0;
+  }
+
   /**
    * Returns the partition of a block.
    *

@@ -223,22 +223,24 @@ export class BlockReader {
     claim: (weight: number) => boolean,
     signal: AbortSignal | undefined,
     onProgress: OnLoaded | undefined,
+    skips: ((ordinal: number) => boolean) | undefined,
   ): Promise<number> {
     if (this.#whole !== undefined || this.#cache === undefined) return 0;
     const { index } = this.#tail;
+    const isDue = (ordinal: number): boolean => !this.isCached(ordinal) && skips?.(ordinal) !== true;
     let loaded = 0;
     for (let at = first; at < end; ) {
-      if (this.isCached(at)) {
+      if (!isDue(at)) {
         at += 1;
         continue;
       }
       const offset = index.offsetAt(at);
       let stop = at + 1;
       for (let next = stop; next < end && index.endAt(next) <= offset + this.readAheadBytesMax; next += 1)
-        if (!this.isCached(next)) stop = next + 1;
+        if (isDue(next)) stop = next + 1;
       const bytes = await this.read(at, stop, signal);
       for (; at < stop; at += 1) {
-        if (this.isCached(at)) continue;
+        if (!isDue(at)) continue;
         const block = this.decode(at, bytes, offset);
         if (!claim(block.weight)) return loaded;
         this.#cache.set(this.#firstCacheKey + at, block);

@@ -229,6 +229,11 @@ export class ReadAhead {
     return true;
   }
 
+  /** Returns the block of the stretch that is nearest to `to`, if the stretch has `from`; else `from`. */
+  furthestHeld(from: number, to: number): number {
+    return this.holds(from) ? Math.max(this.#first, Math.min(this.#end - 1, to)) : from;
+  }
+
   /** Tells whether no row of a block has times that the cursor needs. */
   isNeedless(ordinal: number): boolean {
     if (this.#needed === undefined) return false;

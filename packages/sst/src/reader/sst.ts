@@ -307,12 +307,12 @@ export class Sst {
     this.#blocks.warm(bytes, first, end);
   }
 
-  /** Returns the ordinal of the block that may hold the oldest version of a key; -1 for a key before all. */
-  blockOf(key: Uint8Array): number {
-    return this.#tail.index.find(key, 0);
+  /** Returns the ordinal of the block that may hold a version of a key, by default the oldest; -1 for one before all. */
+  blockOf(key: Uint8Array, timestamp = 0): number {
+    return this.#tail.index.find(key, timestamp);
   }
 
-  /** Tells whether that block is in the cache, without using it. */
+  /** Tells whether the block of the oldest is in the cache, without using it. */
   isCached(key: Uint8Array): boolean {
     const ordinal = this.blockOf(key);
     return ordinal >= 0 && this.#blocks.isCached(ordinal);
@@ -323,6 +323,22 @@ export class Sst {
     const { firstKeys, firstBlock } = this.#tail.index.partitionOf(ordinal);
     const entry = ordinal - firstBlock;
     return firstKeys.keyBytes.subarray(keyStartAt(firstKeys, entry), keyStartAt(firstKeys, entry + 1));
+  }
+
+  /** Returns the timestamp of the first row of a block. */
+  firstTimestampOf(ordinal: number): number {
+    const { firstTimestamps, firstBlock } = this.#tail.index.partitionOf(ordinal);
+    return integerAt(firstTimestamps, ordinal - firstBlock);
+  }
+
+  /**
+   * Tells whether a block is buried among the old versions of one key, so that no read of the newest state needs it, in either direction: the two before
+   * it and the one behind it begin with that key. A file with operands has none.
+   */
+  isBuried(ordinal: number): boolean {
+    const { index } = this.#tail;
+    const isInner = ordinal >= 2 && ordinal + 1 < index.blocks;
+    return isInner && this.summary.merges === 0 && index.beginAlike(ordinal - 2, ordinal + 1);
   }
 
   /**
@@ -357,16 +373,17 @@ export class Sst {
     return this.loadBlocks(...this.blocksWithin(start, end), claim, signal, onProgress);
   }
 
-  /** As {@link load}, for those of the blocks `[first, end)` that the file has. */
+  /** As {@link load}, for those of the blocks `[first, end)` that the file has, but for those that it `skips`: they are read only between others. */
   loadBlocks(
     first: number,
     end: number,
     claim: (weight: number) => boolean,
     signal?: AbortSignal,
     onProgress?: OnLoaded,
+    skips?: (ordinal: number) => boolean,
   ): Promise<number> {
     const last = Math.min(end, this.#tail.index.blocks);
-    return this.#blocks.loadAll(Math.max(0, first), last, claim, signal, onProgress);
+    return this.#blocks.loadAll(Math.max(0, first), last, claim, signal, onProgress, skips);
   }
 
   /**

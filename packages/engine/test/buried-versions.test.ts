@@ -1,0 +1,139 @@
+/** Blocks that have nothing but old versions of one key take no memory before somebody asks for the past. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type OpenOptions, open, type Store } from '../src/index.ts';
+import { rowsOf } from './support/answers.ts';
+import { hookedObjects, newBackends } from './support/backends.ts';
+import { noise } from './support/noise.ts';
+
+const KEYS = ['a', 'b', 'c', 'd'];
+const COMMITS = 150;
+/** Five rows fill a block. */
+const VALUE_BYTES = 200;
+const ALL_BLOCKS = (KEYS.length * COMMITS) / 5;
+/** One with the newest version and the oldest of the key before, and two behind it. */
+const BLOCKS_PER_KEY = 3;
+
+/** All commits come to be one run of delta, which is neither kept whole nor merged into base, and lies as far away as a bucket. */
+function newOptions(kind: 'kv' | 'log' = 'kv'): OpenOptions {
+  const { objects, registers } = newBackends();
+  return {
+    objects: hookedObjects(objects, () => undefined),
+    registers,
+    families: { default: { kind } },
+    time: 'external',
+    tableBytes: 64 * 1024,
+    tuning: { threads: 0, blockBytes: 1024, baseBytes: 2 ** 30, deltaRuns: 1, headFileBytes: 0 },
+  };
+}
+
+async function commit(store: Store, timestamp: number, keys = KEYS, valueBytes = VALUE_BYTES): Promise<void> {
+  await store.write(
+    keys.map((key, at) => ({ type: 'put', key, value: noise(1000 * at + timestamp, valueBytes) })),
+    { timestamp },
+  );
+}
+
+async function merged(store: Store): Promise<void> {
+  const isMerged = async (): Promise<boolean> => {
+    const { totals, compaction } = await store.stats();
+    return totals.delta.runs === 1 && compaction.running.length === 0;
+  };
+  await expect.poll(isMerged, { interval: 1, timeout: 10_000 }).toBe(true);
+}
+
+async function written(options: OpenOptions): Promise<OpenOptions> {
+  await using writer = await open('memory:', options);
+  for (let timestamp = 1; timestamp <= COMMITS; timestamp += 1) await commit(writer, timestamp);
+  await merged(writer);
+  return options;
+}
+
+async function cachedBlocks(store: Store): Promise<number> {
+  return (await store.stats()).blockCache.entries;
+}
+
+async function requestsOf(store: Store, read: () => Promise<unknown>): Promise<number> {
+  const before = (await store.stats()).objects.gets;
+  await read();
+  return (await store.stats()).objects.gets - before;
+}
+
+async function readNewest(store: Store, keys = KEYS): Promise<void> {
+  for (const reverse of [false, true]) {
+    await rowsOf(store.scan({ reverse }));
+    for (const key of keys) await rowsOf(store.scan(reverse ? { lte: key, reverse } : { gte: key }));
+  }
+  await store.getMany(keys);
+}
+
+describe('a merge of delta', () => {
+  it('leaves the newest versions in memory, and not those that scans came by when they were', async () => {
+    await using store = await open('memory:', newOptions());
+    for (let timestamp = 1; timestamp <= COMMITS; timestamp += 1) {
+      await commit(store, timestamp);
+      await merged(store);
+      await readNewest(store);
+    }
+    expect(await cachedBlocks(store)).toBeLessThanOrEqual(1 + BLOCKS_PER_KEY * KEYS.length);
+    expect(await requestsOf(store, () => readNewest(store))).toBe(0);
+  });
+
+  it('leaves the old versions in memory that were read again and again, and not those read once', async () => {
+    await using store = await open('memory:', await written(newOptions()));
+    await rowsOf(store.history('c'));
+    const readPast = (): Promise<unknown> => rowsOf(store.history('b', { from: 50, to: 100 }));
+    for (let read = 0; read < 3; read += 1) await readPast();
+    await commit(store, COMMITS + 1, ['d']);
+    await merged(store);
+    expect(await requestsOf(store, readPast)).toBe(0);
+    expect(await cachedBlocks(store)).toBeLessThan(ALL_BLOCKS / 4);
+  });
+});
+
+describe('a scan that finds nothing in memory', () => {
+  it.each([false, true])('decodes few of the versions that it fetches: reverse=%s', async (reverse) => {
+    await using store = await open('memory:', await written(newOptions()));
+    expect(await rowsOf(store.scan({ reverse }))).toHaveLength(KEYS.length);
+    expect(await cachedBlocks(store)).toBeLessThan(ALL_BLOCKS / 4);
+    expect(await requestsOf(store, () => rowsOf(store.scan({ reverse })))).toBe(0);
+  });
+});
+
+describe('warming', () => {
+  it('leaves old versions out, at no cost in requests', async () => {
+    await using store = await open('memory:', await written(newOptions()));
+    const warm = async (): Promise<void> => expect((await store.warm()).missingBytes).toBe(0);
+    expect(await requestsOf(store, warm)).toBeLessThanOrEqual(2);
+    expect(await cachedBlocks(store)).toBeLessThanOrEqual(1 + BLOCKS_PER_KEY * KEYS.length);
+    expect(await requestsOf(store, warm)).toBe(0);
+  });
+
+  it('brings all of a log', async () => {
+    const options = { ...newOptions('log'), compaction: 'manual' } as const;
+    {
+      await using writer = await open('memory:', options);
+      for (let timestamp = 1; timestamp <= COMMITS; timestamp += 1) await commit(writer, timestamp);
+      await writer.compact();
+    }
+    await using store = await open('memory:', options);
+    await store.warm();
+    expect(await requestsOf(store, () => rowsOf(store.history('b')))).toBe(0);
+  });
+
+  it('brings all that reads of the newest state want, wherever versions begin and end', async () => {
+    const commits = fc.array(fc.subarray(KEYS, { minLength: 1 }), { minLength: 12, maxLength: 40 });
+    const property = fc.asyncProperty(commits, fc.constantFrom(250, 500, 2000), async (all, valueBytes) => {
+      const options = newOptions();
+      {
+        await using writer = await open('memory:', options);
+        for (const [at, keys] of all.entries()) await commit(writer, at + 1, keys, valueBytes);
+        await merged(writer);
+      }
+      await using store = await open('memory:', options);
+      expect((await store.warm()).missingBytes).toBe(0);
+      expect(await requestsOf(store, () => readNewest(store))).toBe(0);
+    });
+    await fc.assert(property, { numRuns: 30 });
+  });
+});
