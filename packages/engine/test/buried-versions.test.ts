@@ -1,7 +1,7 @@
 /** Blocks that have nothing but old versions of one key take no memory before somebody asks for the past. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type OpenOptions, open, type Store } from '../src/index.ts';
+import { type HistoryOptions, type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
@@ -67,6 +67,10 @@ async function readNewest(store: Store, keys = KEYS): Promise<void> {
   await store.getMany(keys);
 }
 
+async function readHistory(store: Store, key: string, times: HistoryOptions = {}): Promise<void> {
+  for await (const _ of store.history(key, times));
+}
+
 describe('a merge of delta', () => {
   it('leaves the newest versions in memory, and not those that scans came by when they were', async () => {
     await using store = await open('memory:', newOptions());
@@ -81,8 +85,8 @@ describe('a merge of delta', () => {
 
   it('leaves the old versions in memory that were read again and again, and not those read once', async () => {
     await using store = await open('memory:', await written(newOptions()));
-    await rowsOf(store.history('c'));
-    const readPast = (): Promise<unknown> => rowsOf(store.history('b', { from: 50, to: 100 }));
+    await readHistory(store, 'c');
+    const readPast = (): Promise<unknown> => readHistory(store, 'b', { from: 50, to: 100 });
     for (let read = 0; read < 3; read += 1) await readPast();
     await commit(store, COMMITS + 1, ['d']);
     await merged(store);
@@ -118,7 +122,7 @@ describe('warming', () => {
     }
     await using store = await open('memory:', options);
     await store.warm();
-    expect(await requestsOf(store, () => rowsOf(store.history('b')))).toBe(0);
+    expect(await requestsOf(store, () => readHistory(store, 'b'))).toBe(0);
   });
 
   it('brings all that reads of the newest state want, wherever versions begin and end', async () => {
