@@ -40,7 +40,6 @@ export function collectGroup(
   let at = step;
   if (at === ROW && !group.begun) {
     begin(cursor, group, asOf);
-    // Most keys have no other version, and nothing to search for.
     at = cursor.next();
   }
   while (at === ROW && group.holds(cursor)) at = takeOlder(cursor, group, asOf, lookUp);
@@ -61,15 +60,14 @@ export function collectGroupBackward(
   let at = step;
   if (at === ROW && !group.begun) {
     begin(cursor, group, asOf);
-    // The block before may have nothing but old versions.
-    at = asOf === undefined ? cursor.previous() : passBack(cursor, group, asOf);
+    at = cursor.previous();
   }
   while (at === ROW && group.holds(cursor)) at = takeNewer(cursor, group, asOf, lookUp);
   if (at !== BLOCKED) group.reverse();
   return at;
 }
 
-/** Takes the first version. */
+/** Takes the first version. Most keys have no other, and nothing to search for. */
 function begin(cursor: RowCursor, group: VersionGroup, asOf: number | undefined): void {
   group.begin(cursor);
   group.bytesPassed = bytesOf(cursor);
@@ -99,11 +97,7 @@ function takeNewer(cursor: RowCursor, group: VersionGroup, asOf?: number, lookUp
     if (cursor.kind !== MERGE) group.dropVersions();
     add(cursor, group, lookUp);
   }
-  return passBack(cursor, group, group.isAnswered ? Number.NEGATIVE_INFINITY : asOf);
-}
-
-function passBack(cursor: RowCursor, group: VersionGroup, asOf: number): Step {
-  const step = cursor.previous(asOf);
+  const step = cursor.previous(group.isAnswered ? Number.NEGATIVE_INFINITY : asOf);
   group.bytesPassed += cursor.bytesPassed ?? 0;
   return step;
 }

@@ -8,7 +8,7 @@
  *
  * Invariants:
  * - Only blocks are wanted whose first key was in the cache: files of which nothing is there pay for nothing.
- * - One that is buried among old versions is wanted only if its first row was so before, and in a block that was read again and again.
+ * - One that is buried among old versions is wanted only if some of its rows were so before, and were read again and again since the last merge.
  * - They are protected where that block was: a merge does not leave what is hot to the next scan.
  * - They are indexed, too, where most rows of the inputs were: output by output until a reader has fetched a block itself, then after all blocks.
  * - Inputs go early where memory is tight: they are not worth another block, nor the index.
@@ -223,10 +223,8 @@ export class Succession {
     const hot = new Set<number>();
     const pace = new Pace(this.#clock, 16, SLICE_MS);
     for (let ordinal = 0; ordinal < file.blocks && !this.#isOver; ordinal += 1) {
-      const key = sst.firstKeyOf(ordinal);
-      const rank = this.#tables.isBuried(file, sst, ordinal)
-        ? this.#rankOfOld(key, sst.firstTimestampOf(ordinal))
-        : this.#rankOf(key);
+      const isBuried = this.#tables.mayBury(file) && sst.isBuried(ordinal);
+      const rank = isBuried ? this.#rankOfBuried(sst, ordinal) : this.#rankOf(sst.firstKeyOf(ordinal));
       if (rank === 'protected') hot.add(ordinal);
       if (rank !== 'absent') {
         const last = wanted.at(-1);
@@ -253,16 +251,23 @@ export class Succession {
     return 'absent';
   }
 
-  /** Asks the input that had an old version. A block with a newest one was cached for that, and one that was hardly used, by a scan on its way. */
-  #rankOfOld(key: Uint8Array, timestamp: number): Rank {
-    for (const file of this.#inputs) {
-      if (timestamp < file.minTimestamp || timestamp > file.maxTimestamp || !holdsKey(file, key)) continue;
-      const sst = this.#tables.isRead(file) ? this.#tables.get(file) : undefined;
-      const ordinal = sst?.blockOf(key, timestamp) ?? -1;
-      if (sst?.isBuried(ordinal) === true && this.#tables.blocks.isProtected(file, ordinal))
-        return 'protected';
-    }
-    return 'absent';
+  /** A block that is buried goes on probation, or its neighbours would come with it at every merge. */
+  #rankOfBuried(sst: Sst, ordinal: number): Rank {
+    const key = sst.firstKeyOf(ordinal);
+    const [newest, oldest] = [sst.firstTimestampOf(ordinal), sst.firstTimestampOf(ordinal + 1) + 1];
+    return this.#inputs.some((file) => this.#wasReadOften(file, key, newest, oldest))
+      ? 'probation'
+      : 'absent';
+  }
+
+  /** Tells whether an input has some versions of a key in a block that is protected for their sake, and not for that of a newest one. */
+  #wasReadOften(file: CompactionFile, key: Uint8Array, newest: number, oldest: number): boolean {
+    if (newest < file.minTimestamp || oldest > file.maxTimestamp || !holdsKey(file, key)) return false;
+    const sst = this.#tables.isRead(file) ? this.#tables.get(file) : undefined;
+    if (sst === undefined) return false;
+    for (let at = sst.blockOf(key, newest), last = sst.blockOf(key, oldest); at <= last; at += 1)
+      if (sst.isBuried(at) && this.#tables.blocks.isProtected(file, at)) return true;
+    return false;
   }
 
   #rankIn(file: CompactionFile, sst: Sst, key: Uint8Array): Rank {

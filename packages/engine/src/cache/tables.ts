@@ -72,9 +72,9 @@ export class Tables {
     return this.openFiles.find(file)?.isWhole === true;
   }
 
-  /** Tells whether a block has only old versions, which are not worth memory before somebody asks for them. Of a log, they are what it is kept for. */
-  isBuried({ tier, family }: Pick<FileEntry, 'tier' | 'family'>, sst: Sst, ordinal: number): boolean {
-    return tier === 'delta' && sst.isBuried(ordinal) && !this.#isLog(family);
+  /** Tells whether a file may have blocks of old versions that are not worth memory before somebody asks for them. Of a log, they are what it is kept for. */
+  mayBury({ tier, family }: Pick<FileEntry, 'tier' | 'family'>): boolean {
+    return tier === 'delta' && !this.#isLog(family);
   }
 
   /** Forgets files that no new view will ask for; again, if an old one has. Stand-ins stay in memory until they are released. */

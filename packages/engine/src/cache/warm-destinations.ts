@@ -121,7 +121,7 @@ export function toMemory(tables: Tables, signal: AbortSignal | undefined): Desti
         tables.blocks.protect(file, ordinal);
         return pace.step();
       };
-      const isBuried = (ordinal: number): boolean => tables.isBuried(file, sst, ordinal);
+      const isBuried = (ordinal: number): boolean => tables.mayBury(file) && sst.isBuried(ordinal);
       const load = async (): Promise<number> =>
         claim(1) ? sst.loadBlocks(first, end, claim, signal, onLoaded, isBuried) : 0;
       const bytes = await afterOthers(sst, keys, load, signal);

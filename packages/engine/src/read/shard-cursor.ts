@@ -7,7 +7,7 @@
  *
  * Invariants:
  * - Files outside the key interval or the read's time are not opened, nor are those that the scan does not come to.
- * - Blocks that are later than that time, or have expired or ended by then, are not decoded, and fetched only between others that are needed.
+ * - Blocks that are later than that time, or have expired or ended by then, are not decoded, and fetched only between others that are needed. So, too, those buried among old versions, if no row of their file is later.
  * - A scan without a predicate does not go through the files of Current, unless some have expired or are later than its time: most short ones have a limit and no end.
  * - Nothing is loaded here: a file that is not open is opened by the first load of its cursor, at the same time as the others'.
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
@@ -15,7 +15,15 @@
  */
 import { arrayOf, type KeyInterval, keyInterval } from '@clortho/base';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
-import { type BlockCursor, NEVER, type NeededTimes, type Sst, type SstCursor, type Turn } from '@clortho/sst';
+import {
+  type BlockCursor,
+  NEVER,
+  type NeededTimes,
+  type Sst,
+  type SstCursor,
+  type SstCursorOptions,
+  type Turn,
+} from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
 import type { Tables } from '../cache/tables.ts';
 import { currentWithin, fencesOf } from './fences.ts';
@@ -114,17 +122,24 @@ export class ShardRange implements FileCursors {
 
   /** Returns a cursor over what the scan needs of a file. */
   cursorOver(sst: Sst, file: FileEntry): SstCursor {
-    const options = this.pruning?.optionsOf(sst, file);
-    const needed = this.#neededOf(file);
-    if (needed === undefined && options === undefined) return cursorWithin(sst, file);
-    // Without bounds it would pass over all that is needless or does not match, far beyond them.
-    const { start: lower, end: upper } = this.interval;
-    return cursorWithin(sst, file, { ...options, lower, upper, needed });
+    const { tables, time } = this.target;
+    const cursor = cursorWithin(sst, file, this.#optionsOf(sst, file));
+    if (file.maxTimestamp <= time.asOf && tables.mayBury(file)) cursor.skipBuried();
+    return cursor;
   }
 
   /** Tells whether the scan may need any block of a file. */
   needsAll(file: FileEntry): boolean {
     return this.pruning === undefined && this.#neededOf(file) === undefined;
+  }
+
+  #optionsOf(sst: Sst, file: FileEntry): SstCursorOptions | undefined {
+    const options = this.pruning?.optionsOf(sst, file);
+    const needed = this.#neededOf(file);
+    if (needed === undefined && options === undefined) return undefined;
+    // Without bounds it would pass over all that is needless or does not match, far beyond them.
+    const { start: lower, end: upper } = this.interval;
+    return { ...options, lower, upper, needed };
   }
 
   /** Returns the times of the rows that count, if a file has others. */

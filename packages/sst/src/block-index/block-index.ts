@@ -138,11 +138,13 @@ export class BlockIndex {
     );
   }
 
-  /** Tells whether two blocks begin with the same key. Throws as {@link partitionOf}. */
-  beginAlike(ordinal: number, other: number): boolean {
-    const one = this.partitionOf(ordinal);
-    const { firstKeys, firstBlock } = this.partitionOf(other);
-    return compareKeysAt(one.firstKeys, ordinal - one.firstBlock, firstKeys, other - firstBlock) === 0;
+  /** Tells whether the two blocks before this one and the one behind it begin with the same key. Throws as {@link partitionOf}. */
+  isAmidVersions(ordinal: number): boolean {
+    const [before, behind] = [ordinal - 2, ordinal + 1];
+    if (before < 0 || behind >= this.blocks) return false;
+    const one = this.partitionOf(before);
+    const { firstKeys, firstBlock } = this.partitionOf(behind);
+    return compareKeysAt(one.firstKeys, before - one.firstBlock, firstKeys, behind - firstBlock) === 0;
   }
 
   /**

@@ -57,6 +57,8 @@ export class ReadAhead {
   expectedBlocks = 0;
   /** Whether reads of single blocks are bulk. */
   isBulk = false;
+  /** Whether blocks amid the versions of one key are needless. */
+  skipsBuried = false;
   readonly #index: BlockIndex;
   readonly #blocks: BlockReader;
   /** The size of stretches that do not grow; 0 for those that do. */
@@ -229,13 +231,9 @@ export class ReadAhead {
     return true;
   }
 
-  /** Returns the block of the stretch that is nearest to `to`, if the stretch has `from`; else `from`. */
-  furthestHeld(from: number, to: number): number {
-    return this.holds(from) ? Math.max(this.#first, Math.min(this.#end - 1, to)) : from;
-  }
-
   /** Tells whether no row of a block has times that the cursor needs. */
   isNeedless(ordinal: number): boolean {
+    if (this.skipsBuried && this.#index.isAmidVersions(ordinal)) return true;
     if (this.#needed === undefined) return false;
     const {
       upTo = NEVER,
@@ -257,6 +255,7 @@ export class ReadAhead {
     this.#isWanted = undefined;
     this.bytesMax = Number.POSITIVE_INFINITY;
     this.isBulk = false;
+    this.skipsBuried = false;
   }
 
   get #windowBytesMax(): number {

@@ -12,8 +12,7 @@
  *
  * A move that passes over many blocks by their statistics stops in between: BLOCKED as well, although nothing is to be loaded.
  *
- * A move that is given a time passes over versions that are not needed then: by search within a block, by the index beyond it. Where they are read
- * ahead all the same, only a cursor that has looked into the past decodes them, for its like.
+ * A move that is given a time passes over versions that are not needed then: by search within a block, by the index beyond it.
  *
  * A cursor with bounds knows from the index which blocks can hold rows within them: it never loads another.
  *
@@ -108,8 +107,6 @@ export class SstCursor implements BlockCursor {
   #wishRows = 1;
   /** Which way it came into a block last, or wants to. */
   #direction: 1 | -1 = 1;
-  /** Whether it has left a block for the sake of a time that some rows of the file are later than. */
-  #isOfPast = false;
   /** The versions that are still to be shown after {@link loadKey}, the oldest first, if it has entered no block. */
   #picked: Row[] | undefined;
   /** How many loads are under way, and whether it was released during one: then it serves nobody any more. */
@@ -235,7 +232,7 @@ export class SstCursor implements BlockCursor {
       const row = this.#visible(block, needed, 1);
       if (row < this.#rowEnd) return this.#show(block, row);
       if (asOf !== undefined && needed === block.rows)
-        return this.#leap(this.#index.find(this.#key(), asOf), 1, asOf);
+        return this.#leap(this.#index.find(this.#key(), asOf), 1);
     } else if (this.#picked !== undefined) return this.#showPicked(this.#picked.pop());
     return this.nextBlock();
   }
@@ -257,7 +254,7 @@ export class SstCursor implements BlockCursor {
       const needed = asOf === undefined ? this.#row - 1 : this.#passBack(block, asOf);
       const row = this.#visible(block, needed, -1);
       if (row >= this.#rowStart) return this.#show(block, row);
-      if (asOf !== undefined && needed < 0) return this.#leap(this.#blockBefore(asOf), -1, asOf);
+      if (asOf !== undefined && needed < 0) return this.#leap(this.#blockBefore(asOf), -1);
     }
     return this.#arrive(Math.max(this.#ordinal - 1, this.#firstBlock - 1), LAST);
   }
@@ -329,6 +326,11 @@ export class SstCursor implements BlockCursor {
     this.#ahead.isBulk = true;
   }
 
+  /** Has it pass over the blocks that are buried ({@link Sst.isBuried}) as needless, until it is released: for whoever wants the newest version of each key. */
+  skipBuried(): void {
+    this.#ahead.skipsBuried = this.#summary.merges === 0;
+  }
+
   /** Lets it hold and ask for so many bytes at most, half of them in one read, until the cursor is released: for one of many that are merged. With `within`, which is borrowed as long, it reads no more than a block ahead beyond those keys. */
   limitReadAhead(bytes: number, within?: KeyInterval): void {
     this.#ahead.bytesMax = bytes;
@@ -381,7 +383,6 @@ export class SstCursor implements BlockCursor {
     this.#ordinal = this.#firstBlock - 1;
     this.#direction = 1;
     this.#waiting = false;
-    this.#isOfPast = false;
     this.#picked = undefined;
     this.blocksSkipped = 0;
     this.blocksRead = 0;
@@ -455,15 +456,13 @@ export class SstCursor implements BlockCursor {
     return next;
   }
 
-  /** Moves into the next block in a direction, or as far as `ordinal`, up to which there are only versions that are not needed at `asOf`. */
-  #leap(ordinal: number, direction: 1 | -1, asOf: number): Step {
+  /** Moves into the next block in a direction, or as far as `ordinal`, up to which there are only versions that are not needed. */
+  #leap(ordinal: number, direction: 1 | -1): Step {
     const next = this.#ordinal + direction;
-    const wish = direction === 1 ? FIRST : LAST;
-    this.#isOfPast ||= asOf > Number.NEGATIVE_INFINITY && asOf < this.#summary.maxTimestamp;
-    if (direction * (ordinal - next) <= 0) return this.#arrive(next, wish);
-    if (ordinal < this.#firstBlock || this.#ahead.leaps(this.#ordinal, ordinal))
-      return this.#arrive(ordinal, wish);
-    return this.#arrive(this.#isOfPast ? next : this.#ahead.furthestHeld(next, ordinal), wish);
+    const isFar =
+      direction * (ordinal - next) > 0 &&
+      (ordinal < this.#firstBlock || this.#ahead.leaps(this.#ordinal, ordinal));
+    return this.#arrive(isFar ? ordinal : next, direction === 1 ? FIRST : LAST);
   }
 
   #key(): Uint8Array {

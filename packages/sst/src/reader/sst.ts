@@ -336,9 +336,7 @@ export class Sst {
    * it and the one behind it begin with that key. A file with operands has none.
    */
   isBuried(ordinal: number): boolean {
-    const { index } = this.#tail;
-    const isInner = ordinal >= 2 && ordinal + 1 < index.blocks;
-    return isInner && this.summary.merges === 0 && index.beginAlike(ordinal - 2, ordinal + 1);
+    return this.summary.merges === 0 && this.#tail.index.isAmidVersions(ordinal);
   }
 
   /**

@@ -137,40 +137,23 @@ describe.each([false, true])('reverse=%s', (reverse) => {
     expect(reads.length).toBeLessThan(size / 65_536 + 10);
   });
 
-  it('… and kept by a scan of the past, for one at another time', async () => {
+  it('… and kept for a scan at another time', async () => {
     const rows = Array.from({ length: 100 }, (_, at) => versions(`key/${1000 + at}`, 600)).flat();
     const { bytes } = encodeSst(rows, { blockBytes: 1024, codec: 'none' });
     const source = sourceOf(bytes);
     const cache = { cache: mapCache(), file: 0 };
     const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: 65_536, cache });
-    await visited(sst.cursor(), 100, reverse);
+    await visited(sst.cursor(), NEVER, reverse);
     source.reads.length = 0;
     await visited(sst.cursor(), 300, reverse);
     expect(source.reads.length).toBeLessThanOrEqual(1);
-  });
-
-  it('… and not decoded by one of the present; then one of the past reads them in stretches again', async () => {
-    const rows = Array.from({ length: 100 }, (_, at) => versions(`key/${1000 + at}`, 2000)).flat();
-    const { bytes } = encodeSst(rows, { blockBytes: 1024, codec: 'none' });
-    const source = sourceOf(bytes);
-    const cache = { cache: mapCache(), file: 0 };
-    const sst = await Sst.open(source, { size: bytes.length, readAheadBytesMax: 262_144, cache });
-    const readsOf = async (asOf: number): Promise<number> => {
-      source.reads.length = 0;
-      await visited(sst.cursor(), asOf, reverse);
-      return source.reads.length;
-    };
-    const cold = await readsOf(NEVER);
-    expect(cache.cache.blocks.size).toBeLessThan(sst.summary.blocks / 8);
-    expect(await readsOf(NEVER)).toBe(0);
-    expect(await readsOf(300)).toBeLessThan(2 * cold);
   });
 
   it('those that are in memory are not gone through', async () => {
     const { bytes } = encodeSst(deep, { blockBytes: 1024, codec: 'none' });
     const cache = { cache: mapCache(), file: 0 };
     const cached = await Sst.open(sourceOf(bytes), { size: bytes.length, readAheadBytesMax: 2 ** 20, cache });
-    await cached.loadBlocks(0, cached.summary.blocks, () => true);
+    await visited(cached.cursor(), NEVER, reverse);
     for (const sst of [cached, Sst.openBytes(bytes)]) {
       const cursor = sst.cursor();
       await visited(cursor, 10_000, reverse);
@@ -178,7 +161,7 @@ describe.each([false, true])('reverse=%s', (reverse) => {
     }
   });
 
-  it('blocks that are buried are not come to at the newest time', async () => {
+  it('blocks that are buried can be skipped: the newest versions are in others, three for a key at most', async () => {
     const counts = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 1, maxLength: 5 });
     const property = fc.asyncProperty(counts, fc.constantFrom(1, 64, 150), async (each, blockBytes) => {
       const rows = each.flatMap((count, at) => versions(`key/${at}`, count));
@@ -190,15 +173,32 @@ describe.each([false, true])('reverse=%s', (reverse) => {
       await sst.loadBlocks(0, sst.summary.blocks, () => true, undefined, undefined, isBuried);
       expect(cache.cache.blocks.size).toBeLessThanOrEqual(3 * each.length);
       source.reads.length = 0;
-      for (const asOf of [NEVER, sst.summary.maxTimestamp]) await visited(sst.cursor(), asOf, reverse);
+      const cursor = sst.cursor();
+      cursor.skipBuried();
+      expect(needed(await visited(cursor, NEVER, reverse), NEVER)).toEqual(needed(rows, NEVER));
       expect(source.reads).toEqual([]);
+      cursor.release();
+      expect(needed(await visited(sst.cursor(), 20, reverse), 20)).toEqual(needed(rows, 20));
     });
     await fc.assert(property, { numRuns: 300 });
   });
 
-  it('none is buried in a file with operands', async () => {
+  it('… are not decoded then, and end no stretch', async () => {
+    const rows = Array.from({ length: 100 }, (_, at) => versions(`key/${1000 + at}`, 2000)).flat();
+    const { sst, reads, size } = await opened(rows, 1024, 262_144);
+    const cursor = sst.cursor();
+    cursor.skipBuried();
+    await visited(cursor, NEVER, reverse);
+    expect(cursor.blocksRead).toBeLessThanOrEqual(3 * 100 + 1);
+    expect(reads.length).toBeLessThan(size / 262_144 + 20);
+  });
+
+  it('… and there are none among operands', async () => {
     const rows = versions('a', 20, (timestamp) => (timestamp > 1 ? MERGE : PUT));
     const { sst } = await opened(rows, 1);
+    const cursor = sst.cursor();
+    cursor.skipBuried();
+    expect(await visited(cursor, NEVER, reverse)).toHaveLength(rows.length);
     expect(rows.some((_, ordinal) => sst.isBuried(ordinal))).toBe(false);
   });
 
