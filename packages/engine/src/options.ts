@@ -190,7 +190,7 @@ export interface Tuning {
   readonly historyBucketMs?: number | undefined;
   /** Runs that a delta tier may hold before they are merged into base whatever their size; 32. */
   readonly runsMax?: number | undefined;
-  /** While commits come, a delta tier of less than this is not merged into base for its size; 8 MiB. */
+  /** While commits come, a delta tier of less than this is not merged into base for its size; 8 MiB. A row counts for 32 bytes at least. */
   readonly baseBytes?: number | undefined;
   /** Merges into base of more than this are cut in keys into parts of about this size; 256 MiB. */
   readonly partBytes?: number | undefined;

@@ -1,7 +1,14 @@
 /** Blocks that have nothing but old versions of one key take no memory before somebody asks for the past. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type HistoryOptions, type OpenOptions, open, type Store } from '../src/index.ts';
+import {
+  type FamilyOptions,
+  type HistoryOptions,
+  type OpenOptions,
+  open,
+  type ScanOptions,
+  type Store,
+} from '../src/index.ts';
 import { rowsOf } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
@@ -15,12 +22,12 @@ const ALL_BLOCKS = (KEYS.length * COMMITS) / 5;
 const BLOCKS_PER_KEY = 3;
 
 /** All commits come to be one run of delta, which is neither kept whole nor merged into base, and lies as far away as a bucket. */
-function newOptions(kind: 'kv' | 'log' = 'kv'): OpenOptions {
+function newOptions(family: FamilyOptions = {}): OpenOptions {
   const { objects, registers } = newBackends();
   return {
     objects: hookedObjects(objects, () => undefined),
     registers,
-    families: { default: { kind } },
+    families: { default: family },
     time: 'external',
     tableBytes: 64 * 1024,
     tuning: { threads: 0, blockBytes: 1024, baseBytes: 2 ** 30, deltaRuns: 1, headFileBytes: 0 },
@@ -88,19 +95,59 @@ describe('a merge of delta', () => {
     await readHistory(store, 'c');
     const readPast = (): Promise<unknown> => readHistory(store, 'b', { from: 50, to: 100 });
     for (let read = 0; read < 3; read += 1) await readPast();
-    await commit(store, COMMITS + 1, ['d']);
-    await merged(store);
-    expect(await requestsOf(store, readPast)).toBe(0);
+    // Every commit moves the bounds of blocks.
+    for (let timestamp = COMMITS + 1; timestamp <= COMMITS + 20; timestamp += 1) {
+      await commit(store, timestamp);
+      await merged(store);
+      for (let read = 0; read < 3; read += 1) expect(await requestsOf(store, readPast)).toBe(0);
+    }
     expect(await cachedBlocks(store)).toBeLessThan(ALL_BLOCKS / 4);
   });
 });
 
-describe('a scan that finds nothing in memory', () => {
-  it.each([false, true])('decodes few of the versions that it fetches: reverse=%s', async (reverse) => {
+describe.each([false, true])('a scan of the newest state: reverse=%s', (reverse) => {
+  it('decodes few of the versions that it fetches, and all that one the other way needs', async () => {
     await using store = await open('memory:', await written(newOptions()));
     expect(await rowsOf(store.scan({ reverse }))).toHaveLength(KEYS.length);
     expect(await cachedBlocks(store)).toBeLessThan(ALL_BLOCKS / 4);
-    expect(await requestsOf(store, () => rowsOf(store.scan({ reverse })))).toBe(0);
+    expect(await requestsOf(store, () => readNewest(store))).toBe(0);
+  });
+
+  it('that has missed one key does not fetch the old versions of the others', async () => {
+    await using store = await open('memory:', await written(newOptions()));
+    await store.warm(reverse ? { lt: 'c' } : { gt: 'b' });
+    const before = (await store.stats()).objects.bytesGot;
+    await rowsOf(store.scan({ reverse }));
+    expect((await store.stats()).objects.bytesGot - before).toBeLessThan(COMMITS * VALUE_BYTES);
+  });
+
+  it('does not come to them behind those that have expired', async () => {
+    await using store = await open('memory:', await written(newOptions({ ttlMs: 1 })));
+    await store.write([{ type: 'put', key: 'e', value: '' }], { timestamp: 1000 + COMMITS / 2 });
+    await merged(store);
+    await store.warm();
+    const scan = async (): Promise<void> => expect(await rowsOf(store.scan({ reverse }))).toHaveLength(5);
+    expect(await requestsOf(store, scan)).toBe(0);
+  });
+
+  it('… nor behind those that are pruned', async () => {
+    const statistics = [{ type: 'minMax', name: 'first', column: { offset: 0, type: 'uint8' } }] as const;
+    await using store = await open('memory:', newOptions({ statistics }));
+    for (let timestamp = 1; timestamp <= COMMITS; timestamp += 1) {
+      const value = noise(timestamp, VALUE_BYTES).fill(timestamp > COMMITS / 2 ? 0 : 1, 0, 1);
+      await store.write(
+        KEYS.map((key) => ({ type: 'put', key, value })),
+        { timestamp },
+      );
+    }
+    await merged(store);
+    await store.warm();
+    const prune: ScanOptions['prune'] = {
+      mayMatch: ({ first }) => (first as { max: number } | undefined)?.max !== 0,
+      where: ({ value }) => value[0] === 1,
+    };
+    const scan = async (): Promise<void> => expect(await rowsOf(store.scan({ reverse, prune }))).toEqual([]);
+    expect(await requestsOf(store, scan)).toBe(0);
   });
 });
 
@@ -114,7 +161,7 @@ describe('warming', () => {
   });
 
   it('brings all of a log', async () => {
-    const options = { ...newOptions('log'), compaction: 'manual' } as const;
+    const options = { ...newOptions({ kind: 'log' }), compaction: 'manual' } as const;
     {
       await using writer = await open('memory:', options);
       for (let timestamp = 1; timestamp <= COMMITS; timestamp += 1) await commit(writer, timestamp);

@@ -16,7 +16,7 @@ export interface KvOptions extends MergeLimits {
   readonly deltaRunsMax: number;
   /** Delta goes into base when it reaches this fraction of the Current files it overlaps, … */
   readonly baseFraction: number;
-  /** … and at least this size, … */
+  /** … and at least this size, in which a row that was merged has 32 bytes or more, … */
   readonly baseBytesMin: number;
   /** … or this many operands and range deletes, 8 times as many deletes, or 32 times as many rows that may have ended: they take a few bytes each, and a read may have to go through all. */
   readonly baseUnresolvedMin: number;

@@ -39,6 +39,8 @@ const LIGHT_FRACTION = 0.3;
 const DELETE_WEIGHT = 1 / 8;
 /** A row that a range delete or a row filter may have ended counts for less: it may be alive, and then base only gets smaller files. */
 const ROW_WEIGHT = 1 / 32;
+/** What a row takes at least once it is decoded; versions of a small value are stored in five or six. */
+const ROW_BYTES_MIN = 32;
 
 /** Returns the merge into base that is due, if any: where delta is largest in proportion to what lies below. */
 export function pickBase(state: CompactionState, options: KvOptions): MergePlan | undefined {
@@ -50,7 +52,7 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   const count = staying.length + Math.min(1, stored.length - staying.length);
   const areTooMany = count > options.deltaRunsMax && !areLight(state, options, all);
   const isSmall =
-    bytesOf(runs) < options.baseBytesMin && unresolvedIn(runs, options) < options.baseUnresolvedMin;
+    sizeOf(runs) < options.baseBytesMin && unresolvedIn(runs, options) < options.baseUnresolvedMin;
   const hasDeletes = runs.some(({ files }) => files.some((file) => mergedDeletes(file) > 0));
   if (runs.length === 0 || (!areTooMany && isSmall && !hasDeletes)) return undefined;
   const current = overlappingCurrent(state, runs);
@@ -80,6 +82,13 @@ function isOneLightPart(
 ): boolean {
   const [above, below] = [bytesOf(runs), bytesOf(current)];
   return above + below <= options.partBytesMax && above < options.baseFraction * below;
+}
+
+/** Returns the bytes of runs; of those that were merged, no fewer than their rows take in the memory of a reader. */
+function sizeOf(runs: readonly Run[]): number {
+  const ofFile = ({ bytes, rows, level }: CompactionFile): number =>
+    level === 0 ? bytes : Math.max(bytes, ROW_BYTES_MIN * rows);
+  return runs.flatMap(({ files }) => files).reduce((sum, file) => sum + ofFile(file), 0);
 }
 
 /** Returns how much reads may have to go through in runs, in operands. What is straight from a commit does not count. */

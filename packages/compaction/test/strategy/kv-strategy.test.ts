@@ -574,9 +574,22 @@ it('rows that a filter may have ended count as those of Current do, up to 32 byt
   expect([planned(4.9e6, 1e7), planned(5.1e6, 1e7)]).toEqual(['nothing', 'merge']);
 });
 
+it('rows that were merged count for 32 bytes each, until delta is large enough for base', () => {
+  const planned = (rows: number, level: number, ...below: CompactionFile[]): Plan['kind'] =>
+    kvStrategy()(stateOf([delta({ id: 'many', run: 5, level, rows }), ...below])).kind;
+  expect([planned(270_000, 1), planned(250_000, 1), planned(270_000, 0)]).toEqual([
+    'merge',
+    'nothing',
+    'nothing',
+  ]);
+  expect(planned(270_000, 1, current({ id: 'large', bytes: 1e6 }))).toBe('nothing');
+});
+
 it('many rows in a few bytes go into base if a range delete or a row filter may have ended them', () => {
   const planned = (rows: number, rangeDeletes: number, isFiltered: boolean): Plan['kind'] =>
-    kvStrategy({ isFiltered })(stateOf([delta({ id: 'many', run: 5, level: 1, rows, rangeDeletes })])).kind;
+    kvStrategy({ isFiltered, baseBytesMin: 2 ** 30 })(
+      stateOf([delta({ id: 'many', run: 5, level: 1, rows, rangeDeletes })]),
+    ).kind;
   expect([planned(270_000, 1, false), planned(270_000, 0, true)]).toEqual(['merge', 'merge']);
   expect([planned(250_000, 1, true), planned(3_000_000, 0, false)]).toEqual(['nothing', 'nothing']);
 });
