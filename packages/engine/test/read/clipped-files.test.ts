@@ -98,7 +98,7 @@ it.each([{}, { prune }])(
         });
         const delta = entries.sort((left, right) => right.run - left.run);
         const target = {
-          tables: { get: ({ id }: FileEntry) => ssts.get(id) },
+          tables: { get: ({ id }: FileEntry) => ssts.get(id), mayBury: () => true },
           family: { record: { ttlMs: 0 }, rulesWith: () => ({}), collectors: [] },
           files: { delta, current: [], history: [] },
           time: { asOf: 100, expiryAt: 100, latest: true },

@@ -32,7 +32,7 @@ function fileOf(tier: FileEntry['tier'], ...parts: [letters: string, RowKind, nu
 function scanOf(delta: FileEntry, current: FileEntry, rules: VersionRules = {}): ShardScan {
   const record = { number: 0, ttlMs: 0, retainMs: 0, retainBytes: 0 };
   const target = {
-    tables: { get: ({ id }: FileEntry) => ssts.get(id) },
+    tables: { get: ({ id }: FileEntry) => ssts.get(id), mayBury: () => true },
     family: { record, rulesWith: () => rules },
     files: { delta: [delta], current: [current], history: [] },
     time: new ReadTime(20, 20, true),
