@@ -283,3 +283,25 @@ it('brings a disk that is back what it has missed, and no more', async () => {
   expect(await catchUp()).toBe(1);
   expect(await getsOfScan()).toBe(0);
 });
+
+// One failure does not turn a disk off: it is taken for full, for longer than a file waits for its second round.
+it('brings a disk what it has missed after a single write that failed', async () => {
+  const { clock, skip } = skippingClock();
+  let failuresLeft = 0;
+  const files = hookedFiles(
+    (call) => call === 'write' && failuresLeft-- > 0 && Promise.reject(systemError('EIO')),
+  );
+  // So small that no set is empty: such a one would take a page all the same.
+  const diskCache = { directory: await temporaryDirectory(), files, bytesMax: 8 * MIB };
+  const { write, store, catchUp, getsOfScan } = await newScene({ clock, diskCache, cacheBytes: 0 });
+  await store.warm({ follow: true });
+  failuresLeft = 1;
+  await write(30);
+  await catchUp();
+  skip(6000);
+  await catchUp(false);
+  expect((await store.stats()).diskCache).toMatchObject({ state: 'on', failures: 1 });
+  skip(30_000);
+  expect(await catchUp()).toBe(1);
+  expect(await getsOfScan()).toBe(0);
+});

@@ -6,7 +6,7 @@
  *                                     └─ no room, or failed ──▶ once more, when the files that they replace have left the disk
  *
  * Invariants:
- * - A file has two rounds at most, unless the disk has been off since, and none once it has been replaced; one that is in memory as a whole is left at that.
+ * - A file has two rounds at most, unless the disk has been off or has failed since (`disk-outages.ts`), and none once it has been replaced; one that is in memory as a whole is left at that.
  * - Rounds overlap: the files of a commit wait neither for those of a large merge nor for a request that hangs.
  * - A look costs nothing for a tier that has not changed.
  * - On disk, a range that fits is never so long idle that warming takes its room, as long as the view is refreshed.
@@ -16,6 +16,7 @@ import { type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
 import { idsIn } from '../view/ids-in.ts';
 import { shardInterval, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
+import { DiskOutages } from './disk-outages.ts';
 import { LINGER_MS } from './forgotten-files.ts';
 import { LogEnd } from './log-end.ts';
 import type { Tables } from './tables.ts';
@@ -62,7 +63,7 @@ export class RangeFollower {
   /** In the order of their times. */
   #again: ListedPart[] = [];
   #protectedMs: number;
-  #wasDiskOff = false;
+  readonly #outages: DiskOutages;
   /** Of any other family than a log, it gives nothing up. */
   readonly #end: LogEnd;
 
@@ -72,6 +73,7 @@ export class RangeFollower {
     this.#keeper = keeper;
     this.#range = range;
     this.#protectedMs = context.clock.monotonic();
+    this.#outages = new DiskOutages(context.clock);
     this.#end = new LogEnd(context.tables);
     this.#look(() => undefined);
   }
@@ -85,7 +87,8 @@ export class RangeFollower {
     const rounds = new Set<Promise<void>>();
     for (;;) {
       const { view } = this.#keeper;
-      this.#watchDisk();
+      // A disk that is back has missed files, or has lost all: the range is looked at as if it were new.
+      if (this.#outages.hasEnded(this.#context.tables.files.diskStats)) this.#seen.clear();
       const parts = [...this.#newParts(), ...this.#takeDue()];
       if (parts.length > 0 || this.#isProtectionDue()) {
         const round: Promise<void> = this.#round(parts, signal).then(() => void rounds.delete(round));
@@ -97,13 +100,6 @@ export class RangeFollower {
       await Promise.race(rounds.size < ROUNDS_MAX ? [...rounds, Promise.resolve()] : rounds);
       if (rounds.size + this.#again.length === 0) await this.#keeper.viewOtherThan(view, signal);
     }
-  }
-
-  /** A disk that is back has missed files, or has lost all: the range is looked at as if it were new. */
-  #watchDisk(): void {
-    const isOff = isDiskOff(this.#context.tables);
-    if (this.#wasDiskOff && !isOff) this.#seen.clear();
-    this.#wasDiskOff = isOff;
   }
 
   #newParts(): ListedPart[] {
@@ -161,6 +157,8 @@ export class RangeFollower {
       const again = left.map(({ part }) => part);
       left = await this.#bring(again, again, signal);
     }
+    // The next look may be long in coming.
+    this.#outages.watch(tables.files.diskStats);
     for (const { part } of left)
       if (part.againMs === undefined) this.#again.push({ ...part, againMs: clock.monotonic() + AGAIN_MS });
   }

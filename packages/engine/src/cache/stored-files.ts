@@ -74,6 +74,9 @@ export interface MergeRead {
 /** How much may wait to be written to the cache on disk. */
 export const DISK_QUEUE_BYTES: number = 64 * 1024 * 1024;
 
+/** For how long that cache leaves a disk alone that keeps failing, or takes one for full on which a write has failed. */
+export const DISK_PAUSE_MS = 30_000;
+
 /** Where the gets of merges wait: not behind those of readers, for writers wait for merges. */
 export const MERGE_LANE = 'merge';
 

@@ -1,7 +1,7 @@
 /** From the options of a store to the cache on disk that they ask for. */
 import type { Clock, Random } from '@clortho/base';
 import { type DiskCache, openDiskCache } from '@clortho/block-cache';
-import { DISK_QUEUE_BYTES } from '../cache/stored-files.ts';
+import { DISK_PAUSE_MS, DISK_QUEUE_BYTES } from '../cache/stored-files.ts';
 import type { OpenOptions } from '../options.ts';
 
 const BYTES_MAX = 10 * 1024 ** 3;
@@ -20,6 +20,7 @@ export async function openCacheOf(
   const { directory, bytesMax = BYTES_MAX, slowMs, files } = diskCache;
   return openDiskCache({
     directory,
+    pauseMs: DISK_PAUSE_MS,
     bytesMax,
     queueBytesMax: DISK_QUEUE_BYTES,
     slowMs,
