@@ -151,6 +151,19 @@ describe.each([false, true])('a scan of the newest state: reverse=%s', (reverse)
   });
 });
 
+it.each([false, true])(
+  'a scan of the past finds the versions that are buried: reverse=%s',
+  async (reverse) => {
+    await using store = await open('memory:', await written(newOptions()));
+    for (let asOf = 1; asOf <= COMMITS; asOf += 1) {
+      const values: Uint8Array[] = [];
+      for await (const { value } of store.scan({ asOf, reverse })) values.push(Uint8Array.from(value));
+      const wanted = KEYS.map((_, at) => Uint8Array.from(noise(1000 * at + asOf, VALUE_BYTES)));
+      expect(values).toEqual(reverse ? wanted.reverse() : wanted);
+    }
+  },
+);
+
 describe('warming', () => {
   it('leaves old versions out, at no cost in requests', async () => {
     await using store = await open('memory:', await written(newOptions()));

@@ -285,7 +285,7 @@ it('brings a disk that is back what it has missed, and no more', async () => {
 });
 
 // One failure does not turn a disk off: it is taken for full, for longer than a file waits for its second round.
-it('brings a disk what it has missed after a single write that failed', async () => {
+it.each(['first', 'last'])('brings a disk what it missed by one failure in the %s round', async (round) => {
   const { clock, skip } = skippingClock();
   let failuresLeft = 0;
   const files = hookedFiles(
@@ -293,14 +293,19 @@ it('brings a disk what it has missed after a single write that failed', async ()
   );
   // So small that no set is empty: such a one would take a page all the same.
   const diskCache = { directory: await temporaryDirectory(), files, bytesMax: 8 * MIB };
-  const { write, store, catchUp, getsOfScan } = await newScene({ clock, diskCache, cacheBytes: 0 });
+  const { write, store, far, catchUp, getsOfScan } = await newScene({ clock, diskCache, cacheBytes: 0 });
   await store.warm({ follow: true });
   failuresLeft = 1;
+  if (round === 'last') far.onGet = () => Promise.reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'refused'));
   await write(30);
   await catchUp();
+  far.onGet = () => undefined;
+  // Without a refresh, which would have the follower look at the disk.
   skip(6000);
-  await catchUp(false);
-  expect((await store.stats()).diskCache).toMatchObject({ state: 'on', failures: 1 });
+  await expect
+    .poll(async () => (await store.stats()).diskCache, { timeout: 20_000 })
+    .toMatchObject({ state: 'on', failures: 1 });
+  await systemClock.sleep(2 * QUIET_MS);
   skip(30_000);
   expect(await catchUp()).toBe(1);
   expect(await getsOfScan()).toBe(0);

@@ -193,6 +193,11 @@ describe.each([false, true])('reverse=%s', (reverse) => {
     expect(reads.length).toBeLessThan(size / 262_144 + 20);
   });
 
+  it('… which are all of a key but its first two and its last', async () => {
+    const { sst } = await opened([...versions('a', 6), ...versions('b', 3)], 1);
+    expect([0, 1, 2, 3, 4, 5, 6, 7, 8].filter((ordinal) => sst.isBuried(ordinal))).toEqual([2, 3, 4]);
+  });
+
   it('… and there are none among operands', async () => {
     const rows = versions('a', 20, (timestamp) => (timestamp > 1 ? MERGE : PUT));
     const { sst } = await opened(rows, 1);
