@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { NOT_RESIDENT, type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { keyOf, resident } from './support/numbered-rows.ts';
 
 const ROWS = 4000;
 /** Outputs are too large to be kept whole. */
@@ -13,8 +14,6 @@ const quiet: OpenOptions = {
   tuning: { threads: 0, blockBytes: 1024, fileBytes: 64 * 1024 },
 };
 
-const keyOf = (row: number): string => `key/${String(row).padStart(6, '0')}`;
-
 function rows(step: number, mark: string): { type: 'put'; key: string; value: string }[] {
   const count = Math.ceil(ROWS / step);
   return Array.from({ length: count }, (_, index) => ({
@@ -22,13 +21,6 @@ function rows(step: number, mark: string): { type: 'put'; key: string; value: st
     key: keyOf(index * step),
     value: `${mark}${index * step}`.padEnd(60, '.'),
   }));
-}
-
-/** Returns how many of the rows memory can answer for. */
-function resident(store: Store, from: number, to: number): number {
-  let count = 0;
-  for (let row = from; row < to; row += 1) if (store.peek(keyOf(row)) !== NOT_RESIDENT) count += 1;
-  return count;
 }
 
 /** Returns a store that has all blocks of its base and none of their tails, and something to merge into it. */

@@ -97,7 +97,7 @@ export async function runMerge(
   plan: MergePlan,
   options: MergeRunOptions & { readonly signal: AbortSignal },
 ): Promise<JobResult | undefined> {
-  const { manifest, keeper, heads, tuning, run, rate } = context;
+  const { manifest, keeper, heads, tuning, run, rate, isBehind } = context;
   const { signal } = options;
   const { shard } = planned.head;
   const outputs = new JobOutputs(manifest, () => gcFloorOf(context, shard));
@@ -107,12 +107,9 @@ export async function runMerge(
     plan.output === 'delta' ? heads.forMerge(family.record.number, plan.inputs, planned, keeper.view) : 0;
   const kept: FileEntry[] = [];
   let committed: readonly FileEntry[] = [];
-  const succession = new Succession(context.tables, manifest.clock, inputsOf(plan));
-  const disk = new DiskWaits({
-    clock: manifest.clock,
-    files: context.tables.files,
-    isBehind: context.isBehind,
-  });
+  const { clock } = manifest;
+  const succession = new Succession({ tables: context.tables, clock, isBehind }, inputsOf(plan));
+  const disk = new DiskWaits({ clock, files: context.tables.files, isBehind });
   const isUrgent =
     plan.inputs.some(({ content }) => content !== undefined) && bytesOf(plan.inputs) <= URGENT_BYTES_MAX;
   const spend = async (bytes: number, until: AbortSignal): Promise<unknown> =>
@@ -158,8 +155,7 @@ export async function runMerge(
       const { tier } = output.file;
       await spend(summary.bytes, signal);
       const [first] = chunks;
-      const whole =
-        first !== undefined && chunks.length === 1 ? first : await copyInTurns(chunks, manifest.clock);
+      const whole = first !== undefined && chunks.length === 1 ? first : await copyInTurns(chunks, clock);
       // In memory of its own size: it stays for as long as its entry.
       const content = whole.length <= headBytes ? copyBytes(whole) : undefined;
       headBytes -= content?.length ?? 0;
