@@ -20,6 +20,8 @@ export interface KvOptions extends MergeLimits {
   readonly baseBytesMin: number;
   /** … or this many operands and range deletes, 8 times as many deletes, or 32 times as many rows that may have ended: they take a few bytes each, and a read may have to go through all. */
   readonly baseUnresolvedMin: number;
+  /** Where delta and Current fill a cache (`CompactionState.fillsCache`), this is enough in place of `baseFraction`. */
+  readonly cachedFraction: number;
   /** Where nothing was committed for a while, delta goes into base when it reaches this fraction of it. */
   readonly restFraction: number;
   /** The while is as long as the merge would take at this rate, and at least a second; 30 s if delta has less than 1 MiB. */
@@ -57,6 +59,7 @@ export const KV_DEFAULTS: KvOptions = {
   baseFraction: 0.5,
   baseBytesMin: 8 * 1024 * 1024,
   baseUnresolvedMin: 8192,
+  cachedFraction: 1 / 4,
   restFraction: 1 / 16,
   restBytesPerSecond: 32 * 1024 * 1024,
   windowMicros: HOUR_MICROS,

@@ -56,7 +56,8 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   const hasDeletes = runs.some(({ files }) => files.some((file) => mergedDeletes(file) > 0));
   if (runs.length === 0 || (!areTooMany && isSmall && !hasDeletes)) return undefined;
   const current = overlappingCurrent(state, runs);
-  if (!areTooMany && !hasDeletes && !options.isFiltered && isOneLightPart(runs, current, options))
+  const fraction = dueFraction(state, options);
+  if (!areTooMany && !hasDeletes && !options.isFiltered && isOneLightPart(runs, current, fraction, options))
     return undefined;
   const parts = freeParts(state, runs, current, options);
   const bytes = parts.reduce((sum, { deltaBytes }) => sum + deltaBytes, 0);
@@ -64,7 +65,7 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   const isDue = (part: BasePart): boolean =>
     areTooMany
       ? part.delta.some((file) => file.run === runs[0]?.run)
-      : part.deltaBytes >= options.baseFraction * bytesOf(part.current);
+      : part.deltaBytes >= fraction * bytesOf(part.current);
   const due = parts.filter(isDue);
   const [part] = due.sort((left, right) => weightOf(right) - weightOf(left));
   if (part === undefined) return undefined;
@@ -74,14 +75,20 @@ export function pickBase(state: CompactionState, options: KvOptions): MergePlan 
   return planBase(state, options, part, reason);
 }
 
+/** Returns the fraction of Current at which delta goes into it. */
+function dueFraction({ fillsCache }: CompactionState, { baseFraction, cachedFraction }: KvOptions): number {
+  return fillsCache === true ? Math.min(baseFraction, cachedFraction) : baseFraction;
+}
+
 /** Tells, without cutting, whether runs go into base whole and are not worth that by their bytes: it is asked after every commit. */
 function isOneLightPart(
   runs: readonly Run[],
   current: readonly CompactionFile[],
+  fraction: number,
   options: KvOptions,
 ): boolean {
   const [above, below] = [bytesOf(runs), bytesOf(current)];
-  return above + below <= options.partBytesMax && above < options.baseFraction * below;
+  return above + below <= options.partBytesMax && above < fraction * below;
 }
 
 /** Returns the bytes of runs; of those that were merged, no fewer than their rows take in the memory of a reader. */

@@ -29,6 +29,8 @@ export interface CompactionState {
   readonly intoBase?: readonly RunningBaseMerge[] | undefined;
   /** `wereDeletesInVain` has lately said so of a merge: deletes count for little. Not by default. */
   readonly wereDeletesInVain?: boolean | undefined;
+  /** Readers keep delta and Current in a cache that is about to overflow: a merge into base would make room. Not by default. */
+  readonly fillsCache?: boolean | undefined;
 }
 
 /** A merge or move into base under way: its inputs are left alone, but for other merges into base of other keys. */

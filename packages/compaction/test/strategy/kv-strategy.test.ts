@@ -197,9 +197,17 @@ describe('base', () => {
     expect(ids(manualStrategy()(stateOf(files)))).toEqual(['d0', 'd1', 'd2', 'd3']);
   });
 
-  it('waits until delta is a quarter of what it overlaps', () => {
-    const files = [delta({ id: 'd1', run: 1, bytes: 1200 }), current({ id: 'c1', bytes: 10_000 })];
-    expect(plan(stateOf(files))).toEqual({ kind: 'nothing' });
+  it.each([
+    ['half of what it overlaps', 5000, {}, {}],
+    ['a quarter of it where they fill a cache', 2500, { fillsCache: true }, {}],
+    ['no more for a cache than without one', 1000, { fillsCache: true }, { baseFraction: 0.1 }],
+    ['of the least size for a cache, too', 3000, { fillsCache: true }, { baseBytesMin: 3000 }],
+  ])('waits until delta is %s', (_, due, facts, options) => {
+    const strategy = kvStrategy({ baseBytesMin: 1, ...options });
+    const base = current({ id: 'c1', bytes: 10_000 });
+    const planned = (bytes: number): string[] =>
+      ids(strategy(stateOf([delta({ id: 'd1', run: 1, bytes }), base], facts)));
+    expect([planned(due - 1), planned(due)]).toEqual([[], ['c1', 'd1']]);
   });
 
   it('bounds the number of delta runs', () => {

@@ -6,8 +6,10 @@ import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balanc
 import type { FileNumbers } from './file-numbers.ts';
 import { HashIndex } from './hash-index.ts';
 
-/** The part of the memory that readers may fill between two steps of a succession. */
+/** The part of the memory that readers may fill between two steps of a succession, … */
 const TIGHT_FRACTION = 1 / 64;
+/** … and while a merge into base is under way. */
+const SHORT_FRACTION = 1 / 16;
 /** Blocks have neighbouring keys, of which a few are an even sample. */
 const SAMPLED_PER_SHARE = 16;
 
@@ -52,7 +54,12 @@ export class CachedBlocks implements Shareholder {
 
   /** Whether the next few blocks would push out others, or the index. */
   get isTight(): boolean {
-    return this.room - this.index.stats.bytes < TIGHT_FRACTION * this.#cacheBytes;
+    return this.#spareBytes() < TIGHT_FRACTION * this.#cacheBytes;
+  }
+
+  /** Whether that may be so before a large merge is over. */
+  get isShort(): boolean {
+    return this.#spareBytes() < SHORT_FRACTION * this.#cacheBytes;
   }
 
   /** Returns how many bytes fit at the cost of the blocks on probation, all of which it looks at. */
@@ -110,6 +117,10 @@ export class CachedBlocks implements Shareholder {
   clear(): void {
     this.index.clear();
     this.cache.clear();
+  }
+
+  #spareBytes(): number {
+    return this.room - this.index.stats.bytes;
   }
 
   #bytesOf(shares: number): number {

@@ -22,7 +22,7 @@ import {
   underWay,
   type Work,
 } from '@clortho/compaction';
-import type { ManifestContext, ShardState } from '@clortho/manifest';
+import { type ManifestContext, NO_FILES, type ShardState } from '@clortho/manifest';
 import type { Tables } from '../cache/tables.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { HeadRoom } from '../commit/head-room.ts';
@@ -35,6 +35,7 @@ import type { ViewKeeper } from '../view/view-keeper.ts';
 import { ByteRate } from './byte-rate.ts';
 import { changeFiles, type JobContext, type MergeRunner, runMerge } from './compaction-job.ts';
 import { countJob, type JobCounts, NO_COUNTS } from './compaction-stats.ts';
+import { fillsCache } from './fills-cache.ts';
 import { isTinyWork, JOBS_MAX, type Room, roomFor } from './job-room.ts';
 import { type HorizonIn, KnownPins } from './known-pins.ts';
 import { judged, type Look } from './look.ts';
@@ -186,6 +187,10 @@ export class Jobs {
       now: look.now(),
       restMicros,
       wereDeletesInVain: this.#vainDeletes.has(place),
+      fillsCache: fillsCache(
+        this.#context.tables.blocks,
+        state.files.get(place.family.record.number) ?? NO_FILES,
+      ),
       ...judged(state, place.family, files, []),
       ...underWay([...running, ...look.leftAlone(state)]),
     };
