@@ -13,7 +13,7 @@ const MIB = 2 ** 20;
 const VALUE_BYTES = 16 * 1024;
 /** 80 MiB, … */
 const ROWS = 5120;
-/** … of which the outputs from here on are not held. */
+/** … of which the outputs from here on are not held, if all before are wanted. */
 const FAR = 4200;
 
 const quiet: OpenOptions = {
@@ -67,19 +67,21 @@ describe('outputs that are not held', () => {
 
   it('give memory the blocks that were there, and not those between them', async () => {
     await using store = await cold(() => undefined);
-    for (let from = FAR; from < ROWS; from += 20) await store.warm({ gte: keyOf(from), lt: keyOf(from + 6) });
-    const before = resident(store, 0, ROWS);
+    for (let from = 0; from < ROWS; from += 20) await store.warm({ gte: keyOf(from), lt: keyOf(from + 6) });
+    const before = resident(store, FAR, ROWS);
     await store.compact();
     expect(before).toBeLessThan(0.7 * (ROWS - FAR));
-    expect(resident(store, 0, ROWS) / before).toBeCloseTo(1, 1);
+    expect(resident(store, FAR, ROWS) / before).toBeCloseTo(1, 1);
   });
 
-  it('take no request for a block here and there', async () => {
+  it('take no request for a block here and there, which those that are held give', async () => {
     let gets = 0;
     await using store = await cold(() => (gets += 1));
-    for (let row = FAR; row < ROWS; row += 100) await store.get(keyOf(row));
+    for (let row = 50; row < ROWS; row += 100) await store.get(keyOf(row));
+    const before = resident(store, 0, 3000);
     await store.compact();
     expect(gets).toBe(0);
+    expect([resident(store, 0, 3000), resident(store, FAR, ROWS)]).toEqual([before, 0]);
   });
 
   it('that are on disk give even those, without a request', async () => {
@@ -87,10 +89,10 @@ describe('outputs that are not held', () => {
     const diskCache = { directory: await temporaryDirectory(), bytesMax: 512 * MIB };
     await using store = await cold(() => (gets += 1), { diskCache });
     await store.warm();
-    for (let row = FAR; row < ROWS; row += 100) await store.get(keyOf(row));
-    const { entries } = (await store.stats()).blockCache;
+    for (let row = 50; row < ROWS; row += 100) await store.get(keyOf(row));
+    const before = resident(store, FAR, ROWS);
     await store.compact();
-    expect((await store.stats()).blockCache.entries).toBeGreaterThan(entries / 2);
+    expect(resident(store, FAR, ROWS)).toBeGreaterThan(before / 2);
     expect(gets).toBe(0);
   });
 
