@@ -1,10 +1,11 @@
 /** A merge in a cloud that writes more than it may hold: the rest of what was in memory is fetched again, where that is worth it. */
-import { abortable } from '@clortho/base';
+import { abortable, type Clock, systemClock } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { neighboursOf, type Rank, requestsFor, type Stretch, wantedIn } from '../src/cache/inheritance.ts';
+import { MERGE_LANE } from '../src/cache/stored-files.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
-import { hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 import { keyOf, resident } from './support/numbered-rows.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
@@ -28,23 +29,31 @@ const NOISE = noise(0, ROWS + VALUE_BYTES);
 const putOf = (row: number) =>
   ({ type: 'put', key: keyOf(row), value: NOISE.subarray(row, row + VALUE_BYTES) }) as const;
 
+type OnGet = (signal: AbortSignal | undefined) => unknown;
+
+/** Has `onGet` hear of reads of the files that are written from now on, but for those of merges. */
+function watched(backends: Backends, onGet: OnGet): Backends {
+  const written = new Set<string>();
+  const objects = hookedObjects(
+    backends.objects,
+    (call, key) => call === 'put' && key.startsWith('sst/') && written.add(key),
+  );
+  const get: typeof objects.get = async (key, options) => {
+    if (written.has(key) && options?.lane !== MERGE_LANE) await onGet(options?.signal);
+    return objects.get(key, options);
+  };
+  return { ...backends, objects: { ...objects, get } };
+}
+
 describe('outputs that are not held', () => {
-  /** Returns a cold store whose next merge writes all rows again; `onGet` hears of reads of what it has written. */
-  async function cold(
-    onGet: (signal: AbortSignal | undefined) => unknown,
-    options: OpenOptions = {},
-  ): Promise<Store> {
+  /** Returns a cold store whose next merge writes all rows again. */
+  async function cold(onGet: OnGet, options: OpenOptions = {}): Promise<Store> {
     const backends = newBackends();
     await using writer = await open('memory:', { ...quiet, ...backends });
     await writer.write(Array.from({ length: ROWS }, (_, row) => putOf(row)));
     await writer.compact();
     await writer.write([putOf(0), putOf(ROWS - 1)]);
-    const written = new Set<string>();
-    const objects = hookedObjects(backends.objects, (call, key, signal) => {
-      if (call === 'put' && key.startsWith('sst/')) written.add(key);
-      return call === 'get' && written.has(key) ? onGet(signal) : undefined;
-    });
-    return await open('memory:', { ...quiet, ...backends, objects, ...options });
+    return await open('memory:', { ...quiet, ...watched(backends, onGet), ...options });
   }
 
   it('are fetched again in few requests, some at a time, where all was in memory', async () => {
@@ -94,6 +103,36 @@ describe('outputs that are not held', () => {
     await store.compact();
     expect(resident(store, FAR, ROWS)).toBeGreaterThan(before / 2);
     expect(gets).toBe(0);
+  });
+
+  it('take no request where one run in memory lies among others that would not fit', async () => {
+    let gets = 0;
+    const backends = watched(newBackends(), () => (gets += 1));
+    await using store = await open('memory:', { ...quiet, ...backends, cacheBytes: 32 * MIB });
+    for (let run = 0; run < 4; run += 1)
+      await store.write(Array.from({ length: ROWS / 4 - 4 + run }, (_, at) => putOf(4 * at + run)));
+    await store.get(keyOf(3));
+    await store.compact();
+    expect(gets).toBe(0);
+  });
+
+  it('are fetched within the rate of compaction', async () => {
+    const sleeps: number[] = [];
+    let [ahead, isFetching] = [0, false];
+    const clock: Clock = {
+      ...systemClock,
+      monotonic: () => ahead,
+      sleep: (ms, signal) => {
+        if (isFetching) sleeps.push(ms);
+        else ahead += ms;
+        return systemClock.sleep(0, signal);
+      },
+    };
+    const tuning = { ...quiet.tuning, bytesPerSecond: MIB };
+    await using store = await cold(() => (isFetching = true), { clock, tuning, refreshMs: 1e9 });
+    await store.warm();
+    await store.compact();
+    expect(Math.max(...sleeps)).toBeGreaterThan(10_000);
   });
 
   it('that cannot be fetched stay cold, and the merge stands', async () => {

@@ -91,7 +91,12 @@ export class CachedBlocks implements Shareholder {
   }
 
   /** Returns how many of the blocks `[first, end)` of a file are not cached, but for those that it `skips`. */
-  missing({ id }: FileEntry, first: number, end: number, skips?: (ordinal: number) => boolean): number {
+  missing(
+    { id }: Pick<FileEntry, 'id'>,
+    first: number,
+    end: number,
+    skips?: (ordinal: number) => boolean,
+  ): number {
     const number = this.#numbers.get(id);
     if (number === undefined) return end - first;
     let missing = 0;

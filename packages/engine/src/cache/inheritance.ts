@@ -9,6 +9,7 @@
  * - One that is buried among old versions is wanted only if some of its rows were so before, and were read again and again since the last merge.
  * - They are protected where that block was: a merge does not leave what is hot to the next scan.
  */
+import type { Pace } from '@clortho/base';
 import type { CompactionFile } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
@@ -47,6 +48,19 @@ export class Inheritance {
   rankOf(file: FileEntry, sst: Sst, ordinal: number): Rank {
     const isBuried = this.#tables.mayBury(file) && sst.isBuried(ordinal);
     return isBuried ? this.#rankOfBuried(sst, ordinal) : this.#rankOfKey(sst.firstKeyOf(ordinal));
+  }
+
+  /** Returns about how many blocks find room once the inputs are gone. Outputs may want more: one run speaks for all that lie among it. */
+  async room(pace: Pace): Promise<number> {
+    const { blocks } = this.#tables;
+    let room = 0;
+    for (const file of this.#inputs) {
+      const count = this.#tables.isRead(file) ? (this.#tables.get(file)?.summary.blocks ?? 0) : 0;
+      room += count - blocks.missing(file, 0, count);
+      await pace.step();
+    }
+    const { entries, bytes } = blocks.stats;
+    return room + (entries && Math.floor((blocks.room * entries) / bytes));
   }
 
   /** Asks the largest run that was read where the key is. Current says no where it was not: a block of delta may span many of its own. */

@@ -10,7 +10,8 @@
  * - Inputs go early where memory is tight: they are not worth another block, nor the index.
  * - Blocks may outlast the tail of their file, which tells their keys: such an input is opened again beside the merge.
  * - Outputs in a folder are read again; others are held from their upload until the blocks are there, {@link HELD_BYTES_MAX} of them at most.
- * - Of the rest, what is not on disk is fetched again where a request brings several blocks, and not while commits wait for compaction.
+ * - Of the rest, no more is wanted than finds room. What is not on disk is fetched again where a request
+ *   brings several blocks, within the rate of compaction, and not while commits wait for that.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
 import { type Clock, Pace } from '@clortho/base';
@@ -34,8 +35,10 @@ import type { Tables } from './tables.ts';
 
 /** The most that one merge holds. */
 const HELD_BYTES_MAX = 64 * 1024 * 1024;
-/** So many requests bring blocks as fast as they are decoded. */
+/** So many requests bring blocks as fast as they are decoded; … */
 const REQUESTS_AT_ONCE = 8;
+/** … fewer where a block of each comes to more than this: answers that come in one turn have one decoded each. */
+const TURN_BYTES_MAX = 2 * 1024 * 1024;
 /** How long blocks are looked at, or decoded, in one turn. */
 const SLICE_MS = 1;
 
@@ -45,6 +48,8 @@ export interface SuccessionContext {
   readonly clock: Clock;
   /** Tells whether commits wait for compaction. */
   isBehind(): boolean;
+  /** Waits until compaction may read so many bytes. */
+  spend(bytes: number, signal: AbortSignal): Promise<unknown>;
 }
 
 /** An output whose blocks are wanted. */
@@ -69,6 +74,8 @@ export class Succession {
   /** The inputs that stand in, the one that ends first last. */
   #standing: CompactionFile[] = [];
   #heldBytes = 0;
+  #wantedBlocks = 0;
+  #room: Promise<number> | undefined;
   #isOver = false;
   #reopening: AbortController | undefined;
 
@@ -111,13 +118,17 @@ export class Succession {
       bytes !== undefined && !tables.files.isLocal && this.#heldBytes + file.bytes <= HELD_BYTES_MAX;
     const heldBytes = isHeld ? file.bytes : 0;
     this.#heldBytes += heldBytes;
+    const room = isHeld || tables.files.isLocal ? Number.POSITIVE_INFINITY : await this.#roomLeft();
+    if (room === 0) return false;
     const opened = await (bytes === undefined ? this.#openStored(file) : tables.written.open(file, bytes));
     if (opened === undefined) return false;
     const { sst, release } = opened;
-    const ranks = await this.#ranksOf(file, sst);
+    const ranks = await this.#ranksOf(file, sst, room);
     if (this.#isOver) tables.forget([file]);
     else this.#opened.push(file);
-    const isHeir = !this.#isOver && ranks.some((rank) => rank !== 'absent');
+    const wanted = wantedIn(ranks, { first: 0, end: ranks.length });
+    this.#wantedBlocks += wanted;
+    const isHeir = wanted > 0 && !this.#isOver;
     if (isHeir) this.#heirs.push({ file, sst, ranks, isHeld, release });
     if (isHeir && isHeld) return true;
     release();
@@ -143,6 +154,7 @@ export class Succession {
     for (const [at, heir] of heirs.entries()) {
       // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
       const leftOut = await this.#load(heir, pace, signal).catch(() => undefined);
+      heir.release();
       this.#releaseBefore(heirs[at + 1]);
       // Inputs do not answer scans and reads of the past: these wait for blocks, and nobody waits for the index.
       if (leftOut !== 0 || unindexed.length > 0) unindexed.push(heir);
@@ -168,6 +180,13 @@ export class Succession {
     }
     this.#heirs = [];
     this.#tables.forget(this.#opened.filter(({ id }) => !committed.some((file) => file.id === id)));
+  }
+
+  /** In blocks. */
+  async #roomLeft(): Promise<number> {
+    this.#room ??= this.#inheritance.room(new Pace(this.#context.clock, 1, SLICE_MS));
+    const room = await this.#room;
+    return Math.max(0, room - this.#wantedBlocks);
   }
 
   async #openStored(file: FileEntry): Promise<OpenedFromBytes | undefined> {
@@ -205,10 +224,11 @@ export class Succession {
       return this.#isWanted(heir, signal);
     };
     const skips = (ordinal: number): boolean => ranks[ordinal] === 'absent';
-    await overlapping(stretches.length, isNear ? 1 : REQUESTS_AT_ONCE, async (at) => {
+    await overlapping(stretches.length, isNear ? 1 : requestsAtOnce(sst), async (at) => {
       const { first, end } = stretches[at] as Stretch;
-      if (claim() && (isNear || !this.#context.isBehind()))
-        await sst.loadBlocks(first, end, claim, signal, onBlock, skips);
+      if (!claim() || (!isNear && this.#context.isBehind())) return;
+      if (!isNear) await this.#context.spend(((end - first) * file.bytes) / file.blocks, signal);
+      await sst.loadBlocks(first, end, claim, signal, onBlock, skips);
     });
     return left;
   }
@@ -236,13 +256,20 @@ export class Succession {
     return !signal.aborted && this.#tables.get(file) === sst;
   }
 
-  async #ranksOf(file: FileEntry, sst: Sst): Promise<Rank[]> {
-    const ranks: Rank[] = [];
+  /** No more are wanted than there is `room` for. */
+  async #ranksOf(file: FileEntry, sst: Sst, room: number): Promise<Rank[]> {
+    const ranks = new Array<Rank>(file.blocks).fill('absent');
     const pace = new Pace(this.#context.clock, 16, SLICE_MS);
-    for (let ordinal = 0; ordinal < file.blocks && !this.#isOver; ordinal += 1) {
-      ranks.push(this.#inheritance.rankOf(file, sst, ordinal));
+    for (let ordinal = 0, left = room; ordinal < file.blocks && left > 0 && !this.#isOver; ordinal += 1) {
+      ranks[ordinal] = this.#inheritance.rankOf(file, sst, ordinal);
+      if (ranks[ordinal] !== 'absent') left -= 1;
       if (pace.isDue()) await pace.pause();
     }
     return ranks;
   }
+}
+
+function requestsAtOnce({ summary }: Sst): number {
+  const fitting = Math.floor((TURN_BYTES_MAX * summary.blocks) / summary.rawBytes);
+  return Math.max(1, Math.min(REQUESTS_AT_ONCE, fitting));
 }

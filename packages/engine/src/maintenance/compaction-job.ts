@@ -108,12 +108,12 @@ export async function runMerge(
   const kept: FileEntry[] = [];
   let committed: readonly FileEntry[] = [];
   const { clock } = manifest;
-  const succession = new Succession({ tables: context.tables, clock, isBehind }, inputsOf(plan));
   const disk = new DiskWaits({ clock, files: context.tables.files, isBehind });
   const isUrgent =
     plan.inputs.some(({ content }) => content !== undefined) && bytesOf(plan.inputs) <= URGENT_BYTES_MAX;
   const spend = async (bytes: number, until: AbortSignal): Promise<unknown> =>
     isUrgent ? rate.charge(bytes) : rate.spend(bytes, until);
+  const succession = new Succession({ tables: context.tables, clock, isBehind, spend }, inputsOf(plan));
   // An output takes the room that its inputs leave, if they were there. Reads of the newest state want no history.
   const isWanted = (tier: Tier): boolean => tier !== 'history' && 2 * bytesNear >= bytesRead;
   const draftFor = async (output: MergeOutputFacts): Promise<OutputDraft | undefined> => {

@@ -14,32 +14,32 @@ import type { CachedBlocks } from '../cache/cached-blocks.ts';
 
 /** So many blocks of a run are looked for, … */
 const SAMPLES = 16;
-/** … and so many of them have to be there. */
-const CACHED_MIN = 12;
+/** … and so many of them have to be there, and no longer on probation: commits and merges bring blocks that nobody reads. */
+const USED_MIN = 12;
 
-type Blocks = Pick<CachedBlocks, 'isShort' | 'missing'>;
+type Blocks = Pick<CachedBlocks, 'isShort' | 'isProtected'>;
 
 /** See the module. Of delta the oldest run counts, which is the largest as a rule. */
 export function fillsCache(
   blocks: Blocks,
   { delta, current }: Pick<FamilyFiles, 'delta' | 'current'>,
 ): boolean {
-  if (!blocks.isShort || !isMostlyCached(blocks, current)) return false;
+  if (!blocks.isShort || !isMostlyInUse(blocks, current)) return false;
   const oldest = delta.at(-1)?.run;
-  return isMostlyCached(
+  return isMostlyInUse(
     blocks,
     delta.filter(({ run }) => run === oldest),
   );
 }
 
 /** The files of a run are taken to be of one size. */
-function isMostlyCached(blocks: Blocks, run: readonly FileEntry[]): boolean {
-  let cached = 0;
+function isMostlyInUse(blocks: Blocks, run: readonly FileEntry[]): boolean {
+  let used = 0;
   for (let sample = 0; sample < SAMPLES && run.length > 0; sample += 1) {
     const place = ((sample + 0.5) / SAMPLES) * run.length;
     const file = run[Math.floor(place)] as FileEntry;
     const ordinal = Math.floor((place % 1) * file.blocks);
-    cached += 1 - blocks.missing(file, ordinal, ordinal + 1);
+    if (blocks.isProtected(file, ordinal)) used += 1;
   }
-  return cached >= CACHED_MIN;
+  return used >= USED_MIN;
 }

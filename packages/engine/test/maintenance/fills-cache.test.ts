@@ -19,11 +19,23 @@ function rows(step: number): Operation[] {
   }));
 }
 
-/** Reads those of the rows that it `wants`. */
+/** Reads those of the rows that it `wants`, each block several times. */
 function reading(wants: (row: number) => boolean): (store: Store) => Promise<void> {
   return async (store) => {
     for (let row = 0; row < ROWS; row += 1) if (wants(row)) await store.get(keyOf(row));
   };
+}
+
+function newOptions(): OpenOptions {
+  const tuning = { threads: 0, blockBytes: 4096, fileBytes: 256 * 1024, baseBytes: 1, headFileBytes: 0 };
+  return { ...newBackends(), clock: virtualClock(), time: 'external', tuning };
+}
+
+async function goesIntoBase(store: Store): Promise<boolean> {
+  await store.put(keyOf(0), 'has compaction look', { timestamp: 3 });
+  do await setImmediate();
+  while ((await store.stats()).compaction.running.length > 0);
+  return (await store.stats()).totals.delta.rows < ROWS / 3;
 }
 
 const isOfDelta = (row: number): boolean => row % 3 === 0;
@@ -35,13 +47,7 @@ it.each([
   ['stays where nobody reads it', 0.7, reading((row) => !isOfDelta(row)), false],
   ['stays where nobody reads base', 0.22, reading(isOfDelta), false],
 ])('delta of a third of base %s', async (_, cacheShare, read, isMerged) => {
-  const clock = virtualClock();
-  const options: OpenOptions = {
-    ...newBackends(),
-    clock,
-    time: 'external',
-    tuning: { threads: 0, blockBytes: 4096, fileBytes: 256 * 1024, baseBytes: 1, headFileBytes: 0 },
-  };
+  const options = newOptions();
   await using writer = await open('memory:', { ...options, compaction: 'manual' });
   await writer.write(rows(1), { timestamp: 1 });
   await writer.compact();
@@ -49,8 +55,17 @@ it.each([
   await using store = await open('memory:', { ...options, cacheBytes: Math.round(cacheShare * ALL_BYTES) });
   await read(store);
 
-  await store.put(keyOf(0), 'has compaction look', { timestamp: 3 });
-  do await setImmediate();
-  while ((await store.stats()).compaction.running.length > 0);
-  expect((await store.stats()).totals.delta.rows < ROWS / 3).toBe(isMerged);
+  expect(await goesIntoBase(store)).toBe(isMerged);
+});
+
+it('delta of a third of base stays where commits have filled the cache, and nobody reads', async () => {
+  // No file is small enough to be kept whole, so each is decoded.
+  const budgets = { cacheBytes: Math.round(1.06 * ALL_BYTES), tableBytes: 512 * 1024 };
+  await using store = await open('memory:', { ...newOptions(), ...budgets });
+  await store.write(rows(1), { timestamp: 1 });
+  await store.compact();
+  await store.write(rows(3), { timestamp: 2 });
+  expect(await goesIntoBase(store)).toBe(false);
+  const { bytes, bytesMax } = (await store.stats()).blockCache;
+  expect(bytesMax - bytes).toBeLessThan(budgets.cacheBytes / 16);
 });
