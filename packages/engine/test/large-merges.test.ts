@@ -3,9 +3,8 @@ import { abortable, type Clock, systemClock } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { neighboursOf, type Rank, requestsFor, type Stretch, wantedIn } from '../src/cache/inheritance.ts';
-import { MERGE_LANE } from '../src/cache/stored-files.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
-import { type Backends, hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { hookedObjects, newBackends, newGate } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 import { keyOf, resident } from './support/numbered-rows.ts';
 import { temporaryDirectory } from './support/temporary-directory.ts';
@@ -29,48 +28,45 @@ const NOISE = noise(0, ROWS + VALUE_BYTES);
 const putOf = (row: number) =>
   ({ type: 'put', key: keyOf(row), value: NOISE.subarray(row, row + VALUE_BYTES) }) as const;
 
-type OnGet = (signal: AbortSignal | undefined) => unknown;
-
-/** Has `onGet` hear of reads of the files that are written from now on, but for those of merges. */
-function watched(backends: Backends, onGet: OnGet): Backends {
-  const written = new Set<string>();
-  const objects = hookedObjects(
-    backends.objects,
-    (call, key) => call === 'put' && key.startsWith('sst/') && written.add(key),
-  );
-  const get: typeof objects.get = async (key, options) => {
-    if (written.has(key) && options?.lane !== MERGE_LANE) await onGet(options?.signal);
-    return objects.get(key, options);
-  };
-  return { ...backends, objects: { ...objects, get } };
-}
-
 describe('outputs that are not held', () => {
-  /** Returns a cold store whose next merge writes all rows again. */
-  async function cold(onGet: OnGet, options: OpenOptions = {}): Promise<Store> {
+  /** Returns a cold store whose next merge writes all rows again; `onGet` hears of reads of what it has written. */
+  async function cold(
+    onGet: (signal: AbortSignal | undefined) => unknown,
+    options: OpenOptions = {},
+  ): Promise<Store> {
     const backends = newBackends();
     await using writer = await open('memory:', { ...quiet, ...backends });
     await writer.write(Array.from({ length: ROWS }, (_, row) => putOf(row)));
     await writer.compact();
     await writer.write([putOf(0), putOf(ROWS - 1)]);
-    return await open('memory:', { ...quiet, ...watched(backends, onGet), ...options });
+    const written = new Set<string>();
+    const objects = hookedObjects(backends.objects, (call, key, signal) => {
+      if (call === 'put' && key.startsWith('sst/')) written.add(key);
+      return call === 'get' && written.has(key) ? onGet(signal) : undefined;
+    });
+    return await open('memory:', { ...quiet, ...backends, objects, ...options });
   }
 
-  it('are fetched again in few requests, some at a time, where all was in memory', async () => {
+  it.each([
+    ['eight at a time, where all was in a memory that has little more room', 32 * 1024, 8],
+    ['two at a time where blocks are large', MIB, 2],
+  ])('are fetched again in few requests, %s', async (_, blockBytes, atOnce) => {
     let [gets, underWay, most] = [0, 0, 0];
-    await using store = await cold(async () => {
+    const onGet = async (): Promise<void> => {
       gets += 1;
       underWay += 1;
       most = Math.max(most, underWay);
       await new Promise(setImmediate);
       underWay -= 1;
-    });
+    };
+    const tuning = { ...quiet.tuning, blockBytes, fileBytes: 8 * MIB };
+    await using store = await cold(onGet, { cacheBytes: 104 * MIB, tuning });
     await store.warm();
     await store.compact();
     expect(resident(store, 0, ROWS)).toBe(ROWS);
-    expect(gets).toBeGreaterThan(16);
+    expect(gets).toBeGreaterThan(12);
     expect(gets).toBeLessThan(36);
-    expect(most).toBeGreaterThan(3);
+    expect(most).toBe(atOnce);
     expect(store.peek(keyOf(FAR))).toEqual(putOf(FAR).value);
   });
 
@@ -105,15 +101,18 @@ describe('outputs that are not held', () => {
     expect(gets).toBe(0);
   });
 
-  it('take no request where one run in memory lies among others that would not fit', async () => {
-    let gets = 0;
-    const backends = watched(newBackends(), () => (gets += 1));
-    await using store = await open('memory:', { ...quiet, ...backends, cacheBytes: 32 * MIB });
+  it('take the room that is free, and no more, where one run in memory lies among others', async () => {
+    const backends = newBackends();
+    await using writer = await open('memory:', { ...quiet, ...backends });
     for (let run = 0; run < 4; run += 1)
-      await store.write(Array.from({ length: ROWS / 4 - 4 + run }, (_, at) => putOf(4 * at + run)));
-    await store.get(keyOf(3));
+      await writer.write(Array.from({ length: ROWS / 4 - 3 + run }, (_, at) => putOf(4 * at + run)));
+    const objects = { ...hookedObjects(backends.objects, () => undefined), isLocal: false };
+    await using store = await open('memory:', { ...quiet, ...backends, objects, cacheBytes: 80 * MIB });
+    for (let row = 3; row < ROWS; row += 4) await store.get(keyOf(row));
     await store.compact();
-    expect(gets).toBe(0);
+    const { bytes, bytesMax, evictions } = (await store.stats()).blockCache;
+    expect(bytesMax - bytes).toBeLessThan(MIB);
+    expect(evictions).toBeLessThan(10);
   });
 
   it('are fetched within the rate of compaction', async () => {
