@@ -98,7 +98,8 @@ beforeEach(async () => {
     },
   };
   const heads = new HeadRoom(memoryRegisterStore(), 0);
-  const context = { manifest: { clock }, keeper, catalog, held, heads, tuning: { threads: 0 } };
+  const tables = { blocks: { isShort: false } };
+  const context = { manifest: { clock }, keeper, catalog, held, heads, tables, tuning: { threads: 0 } };
   compactor = new Compactor(context as unknown as CompactorContext);
   compactor.start();
   expect(await lookedAt(() => wake())).toHaveLength(2 * SHARDS);
