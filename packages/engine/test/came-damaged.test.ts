@@ -194,6 +194,7 @@ describe('a page that came damaged and lies on disk', () => {
     await finder.close();
     await using next = await openOn(readOnly);
     expect(await countRows(next)).toBe(ROWS);
-    expect((await next.stats()).diskCache?.hits).toBeLessThan(3);
+    // Far less than a page. Not by hits: what it has fetched itself answers too, until the disk has refused it.
+    expect((await next.stats()).diskCache?.bytesRead).toBeLessThan(64 * 1024);
   });
 });
