@@ -10,8 +10,8 @@
  * - Inputs go early where memory is tight: they are not worth another block, nor the index.
  * - Blocks may outlast the tail of their file, which tells their keys: such an input is opened again beside the merge.
  * - Outputs in a folder are read again; others are held from their upload until the blocks are there, {@link HELD_BYTES_MAX} of them at most.
- * - Of the rest, no more is wanted than finds room. What is not on disk is fetched again where a request
- *   brings several blocks, within the rate of compaction, and not while commits wait for that.
+ * - Of the rest, no more is wanted than finds room. What is not on disk is fetched again where a request brings several blocks, within the
+ *   rate of compaction. A stretch whose turn comes while commits wait for compaction is left out.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
 import { type Clock, Pace } from '@clortho/base';
