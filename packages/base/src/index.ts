@@ -56,6 +56,7 @@ export { partitionPoint } from './partition-point.ts';
 export { CopyPool, pooledCopy } from './pooled-copy.ts';
 export { isPortableKey, isPortableText, notPortable } from './portable.ts';
 export { presentIds } from './present-ids.ts';
+export { addressesLeft, checkDescriptors, THREAD_CODE_MIB } from './process-limits.ts';
 export { isProxyPage, refuseProxyPages } from './proxy-pages.ts';
 export { type Random, randomBelow, randomFraction, seededRandom, systemRandom } from './random.ts';
 export { isBytes, isDate, isError } from './realms.ts';
@@ -71,7 +72,6 @@ export {
 } from './sdk-credentials.ts';
 export { Slabs } from './slabs.ts';
 export { allSteps, eachInSteps, type Steps, sortedInSteps } from './steps.ts';
-export { checkDescriptors, THREAD_CODE_MIB } from './thread-room.ts';
 export { endTricklingAnswers, type RequestHandler } from './trickling.ts';
 export { unfilledMemory } from './unfilled-memory.ts';
 export { decodeVarint, encodeVarint, VARINT_BYTES_MAX, varintBytes } from './varint.ts';

@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { THREAD_CODE_MIB } from '@clortho/base';
 import { startS3Server } from '@clortho/testkit';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
@@ -23,16 +24,45 @@ async function printedUnder(limit: string, script: string): Promise<string> {
   return (stdout + stderr).trim();
 }
 
+const ADDRESSES_MIB = `/VmSize:\\s+(\\d+)/.exec(fs.readFileSync('/proc/self/status', 'utf8'))[1] >> 10`;
+
+/** Returns the addresses of Node with two threads that do nothing: 800 MiB in version 20, 1,800 in 26. */
+async function bareMiB(): Promise<number> {
+  const script = `
+    for (let thread = 0; thread < 2; thread += 1) {
+      const options = { eval: true, resourceLimits: { codeRangeSizeMb: ${THREAD_CODE_MIB} } };
+      await events.once(new worker_threads.Worker('setInterval(() => {}, 1000)', options), 'online');
+    }
+    console.log(${ADDRESSES_MIB});
+    process.exit();`;
+  return Number(await printedUnder('-c 0', script));
+}
+
+/** Writes and merges with so many more addresses than that, and returns how many of them it takes. */
+async function takenOf(moreMiB: number): Promise<number> {
+  const bare = await bareMiB();
+  const script = `
+    const store = await open('file:store', { tuning: { threads: 1 } });
+    for (let round = 0; round < 20; round += 1)
+      await store.write(Array.from({ length: 5000 }, (_, row) => ({ type: 'put', key: row + '/' + round, value: 'v' + row })));
+    await store.compact();
+    assert.equal((await store.stats()).compaction.failures, 0);
+    console.log(${ADDRESSES_MIB});
+    await store.close();`;
+  return Number(await printedUnder(`-v ${1024 * (bare + moreMiB)}`, script)) - bare;
+}
+
 describe.runIf(process.platform === 'linux')('a store in a folder', () => {
-  it('writes and merges within 1.75 GiB of addresses', async () => {
-    const script = `
-      const store = await open('file:store', { tuning: { threads: 1 } });
-      for (let round = 0; round < 20; round += 1)
-        await store.write(Array.from({ length: 5000 }, (_, row) => ({ type: 'put', key: row + '/' + round, value: 'v' + row })));
-      await store.compact();
-      console.log((await store.stats()).compaction.failures);
-      await store.close();`;
-    expect(await printedUnder(`-v ${1.75 * 2 ** 20}`, script)).toBe('0');
+  // A memory of WebAssembly would fit into the larger ones, and leave too little for the next thread: V8 ends the process then.
+  it.each([384, 1024, 4096, 10_240, 16_384])(
+    'writes and merges with %i MiB of addresses to spare, and takes a few hundred',
+    async (moreMiB) => expect(await takenOf(moreMiB)).toBeLessThan(384),
+  );
+
+  it('takes memories of WebAssembly where there are more, and leaves enough for another', async () => {
+    const taken = await takenOf(32 * 1024);
+    expect(taken).toBeGreaterThan(4 * 1024);
+    expect(taken).toBeLessThan(22 * 1024);
   });
 
   it('loses no descriptors by writes that find too few for its thread', async () => {

@@ -4,6 +4,7 @@
  * Invariants:
  * - An array over a memory is empty once that memory has grown: whoever calls what may let it grow takes a new one.
  */
+import { addressesLeft } from '@clortho/base';
 import { MODULE } from './module.ts';
 
 /** What the module exports. Places in its memory and lengths are in bytes; the sources in `assembly/` say what each does. */
@@ -68,16 +69,23 @@ interface WebAssemblyGlobal {
 }
 
 const PAGE_BYTES = 64 * 1024;
+/**
+ * A memory reserves up to 10 GiB of addresses, however small it is, and from Node 24 on all whole GiB that it finds where that is too much. Enough is left for
+ * another one, which `fetch` needs, and for threads and heaps: V8 ends a process that has none for them.
+ */
+const ADDRESSES_MIN = (10 + 10 + 2) * 2 ** 30;
 
 const { WebAssembly: assembly } = globalThis as { WebAssembly?: WebAssemblyGlobal };
 const module = assembly === undefined ? undefined : new assembly.Module(Buffer.from(MODULE, 'base64'));
 
-/** Each memory reserves gigabytes of addresses, which may be limited; V8 collects all garbage before it says so. */
+/** Once there were too few, nobody asks again: that reads files, and V8 collects all garbage before it refuses. */
 let areAddressesLeft = true;
 
 /** Returns a new instance with at least `bytes` of memory; `undefined` on a runtime without WebAssembly (`--jitless`) or without room for it. */
 export function newAssembly(bytes: number): Assembly | undefined {
-  if (assembly === undefined || module === undefined || !areAddressesLeft) return undefined;
+  if (assembly === undefined || module === undefined) return undefined;
+  areAddressesLeft &&= addressesLeft() >= ADDRESSES_MIN;
+  if (!areAddressesLeft) return undefined;
   try {
     const memory = new assembly.Memory({ initial: Math.ceil(bytes / PAGE_BYTES) });
     return { functions: new assembly.Instance(module, { env: { memory } }).exports, memory };
