@@ -28,3 +28,7 @@ it('dead chunks are collected young, before they are enough to begin a full coll
   // They are 5 MiB on Node 20 and 11 on Node 24; without ballast, 32 and 88.
   expect(bytes).toBeLessThan(16 * 2 ** 20);
 });
+
+it('the ballast of chunks does not outlive a full collection that is under way', () => {
+  expect(printedBy('marked-chunks.js', '--stress-incremental-marking')).toBeLessThan(2 ** 20);
+});

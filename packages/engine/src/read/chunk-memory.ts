@@ -9,15 +9,18 @@
 
 /** For every so many bytes of new memory … */
 const STEP_BYTES = 8 * 1024;
-/** … there is an array of so many elements of 8 bytes: three times as much. */
-const BALLAST_ELEMENTS = (3 * STEP_BYTES) / 8;
+/** … there are so many copies of the ballast: three times as much. */
+const COPIES = 6;
 /** The ballast of a chunk with a huge row must not be a long stretch itself. */
 const STEPS_MAX = 128;
 /** Memory that is reused has so much more: chunks differ a little in size. */
 const SPARE_SHARE = 1 / 8;
 
-/** What nothing refers to, the compiler would not make. */
-const ballast: unknown[] = [undefined];
+/**
+ * 4 KiB, which stay in the processor's cache. A new array that nothing refers to, the compiler would not make, and one that is stored while V8 marks
+ * the heap outlives that collection; a copy is made, and need not be stored.
+ */
+const BALLAST: readonly number[] = new Array<number>(512).fill(0.5);
 
 /** See the module. */
 export class ChunkMemory {
@@ -36,7 +39,7 @@ export class ChunkMemory {
     if (this.#reuse && this.#newest !== undefined && this.#newest.byteLength >= bytes) return this.#newest;
     this.#newest = new ArrayBuffer(this.#reuse ? bytes + Math.ceil(SPARE_SHARE * bytes) : bytes);
     const steps = Math.min(Math.floor(bytes / STEP_BYTES), STEPS_MAX);
-    for (let step = 0; step < steps; step += 1) ballast[0] = new Array(BALLAST_ELEMENTS);
+    for (let copy = 0; copy < COPIES * steps; copy += 1) BALLAST.slice();
     return this.#newest;
   }
 }
