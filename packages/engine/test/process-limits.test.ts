@@ -49,7 +49,9 @@ async function takenOf(moreMiB: number): Promise<number> {
     assert.equal((await store.stats()).compaction.failures, 0);
     console.log(${ADDRESSES_MIB});
     await store.close();`;
-  return Number(await printedUnder(`-v ${1024 * (bare + moreMiB)}`, script)) - bare;
+  const printed = await printedUnder(`-v ${1024 * (bare + moreMiB)}`, script);
+  expect(printed).toMatch(/^\d+$/);
+  return Number(printed) - bare;
 }
 
 describe.runIf(process.platform === 'linux')('a store in a folder', () => {
