@@ -57,12 +57,12 @@ interface Bounds {
 }
 
 /** So many operations are folded in one step. */
-const STEP_OPERATIONS = 4096;
+const STEP_OPERATIONS = 1024;
 
 /** Comes to the row sets of batches, by shard and family number. Empty ones are left out. Throws what a merge operator throws. */
 export function* reduceBatches(batches: readonly ParsedBatch[], map: ShardMap): Steps<RowSet[]> {
   const sets: RowSet[] = [];
-  for (const columns of gatherColumns(batches)) {
+  for (const columns of yield* gatherColumns(batches)) {
     const ranges = columns.ranges.length < 2 ? columns.ranges : yield* joined(columns.ranges);
     sets.push(...cutAtShards(yield* reduceColumns(columns), ranges, map));
   }
@@ -157,8 +157,10 @@ function* reduceColumns(columns: Columns): Steps<ReducedRows> {
       : yield* RangeDeleteIndex.inSteps(
           ranges.map(({ start, end, before }) => ({ start, end, timestamp: before })),
         );
-  const folding: Folding = { columns, order, kinds, values, ties, wipes, start: 0, rows: 0 };
+  const folding: Folding = { columns, order, kinds, values, ties, wipes, long: [], start: 0, rows: 0 };
   for (foldSome(folding); folding.start < order.length; foldSome(folding)) yield;
+  for (const operands of folding.long)
+    values.set(operands[0] as number, yield* mergedInSteps(columns, operands, 0, operands.length));
   const { rows } = folding;
   return { columns, order: order.subarray(0, rows), kinds: kinds.subarray(0, rows), values };
 }
@@ -168,12 +170,14 @@ interface Folding extends ReducedRows {
   readonly values: Map<number, Uint8Array>;
   readonly ties: Uint8Array;
   readonly wipes: RangeDeleteIndex | undefined;
+  /** The operands of those rows that have too many for a step, and no value yet. */
+  readonly long: Uint32Array[];
   start: number;
   rows: number;
 }
 
 function foldSome(folding: Folding): void {
-  const { columns, order, kinds, values, ties, wipes } = folding;
+  const { columns, order, kinds, values, ties, wipes, long } = folding;
   let { start, rows } = folding;
   for (const stop = Math.min(order.length, start + STEP_OPERATIONS); start < stop; ) {
     const first = order[start] as number;
@@ -185,11 +189,14 @@ function foldSome(folding: Folding): void {
       kinds[rows] = columns.kinds[first] as number;
       rows += 1;
     } else {
-      const row = foldKey(columns, wipes, order.subarray(start, end));
+      const row = foldKey(columns, wipes, order, start, end);
       if (row !== undefined) {
-        order[rows] = row.operation;
-        kinds[rows] = row.kind;
-        if (row.value !== undefined) values.set(row.operation, row.value);
+        const { first: from, kind } = row;
+        const operation = order[from] as number;
+        if (end - from > STEP_OPERATIONS) long.push(order.slice(from, end));
+        else if (end - from > 1) values.set(operation, merged(columns, order, from, end));
+        order[rows] = operation;
+        kinds[rows] = kind;
         rows += 1;
       }
     }
@@ -211,44 +218,55 @@ function hasSameKey({ bytes, keyStarts, keyEnds }: Columns, left: number, right:
   return true;
 }
 
-/** A row on its way: an operation, of another kind or with another value perhaps. */
+/** A row on its way: its value is merged of the operations on its key from the position `first` on. */
 interface FoldedRow {
-  readonly operation: number;
+  readonly first: number;
   readonly kind: RowKind;
-  readonly value: Uint8Array | undefined;
 }
 
-/** Folds operations, all on one key, into one row. */
+/** Folds `operations[start, end)`, all on one key, into one row. */
 function foldKey(
   columns: Columns,
   wipes: RangeDeleteIndex | undefined,
   operations: Uint32Array,
+  start: number,
+  end: number,
 ): FoldedRow | undefined {
-  const wiped = wipedBefore(columns, wipes, operations[0] as number);
+  const wiped = wipedBefore(columns, wipes, operations[start] as number);
   const { kinds } = columns;
-  let first = operations.length - 1;
+  let first = end - 1;
   if ((operations[first] as number) < wiped) return undefined;
   // Back to what the last operands rest on: a put, a delete, or what the store has unless it is wiped.
   while (
-    first > 0 &&
+    first > start &&
     kinds[operations[first] as number] === MERGE &&
     (operations[first - 1] as number) >= wiped
   )
     first -= 1;
-  let kind = kinds[operations[first] as number] as RowKind;
-  if (kind === DELETE && first < operations.length - 1) [first, kind] = [first + 1, PUT];
-  else if (kind === MERGE && wiped >= 0) kind = PUT;
-  const value =
-    first === operations.length - 1 ? undefined : merged(columns, operations, first, operations.length);
-  return { operation: operations[first] as number, kind, value };
+  const kind = kinds[operations[first] as number] as RowKind;
+  if (kind === DELETE && first < end - 1) return { first: first + 1, kind: PUT };
+  return { first, kind: kind === MERGE && wiped >= 0 ? PUT : kind };
 }
 
 /** Merges the values of `operations[from, to)` by halves: one after the other, what grows would be copied as often as there are operands. */
 function merged(columns: Columns, operations: Uint32Array, from: number, to: number): Uint8Array {
   if (to === from + 1) return valueOf(columns, operations[from] as number);
-  const middle = (from + to + 1) >>> 1;
+  const middle = middleOf(from, to);
   const older = merged(columns, operations, from, middle);
   return mergeValues(columns.family.operator, older, merged(columns, operations, middle, to));
+}
+
+/** As {@link merged}, by the same halves: sums of fractions have the same last bits. */
+function* mergedInSteps(columns: Columns, operations: Uint32Array, from: number, to: number): Steps<Uint8Array> {
+  yield;
+  if (to - from <= STEP_OPERATIONS) return merged(columns, operations, from, to);
+  const middle = middleOf(from, to);
+  const older = yield* mergedInSteps(columns, operations, from, middle);
+  return mergeValues(columns.family.operator, older, yield* mergedInSteps(columns, operations, middle, to));
+}
+
+function middleOf(from: number, to: number): number {
+  return (from + to + 1) >>> 1;
 }
 
 function valueOf({ bytes, keyEnds, valueEnds }: Columns, operation: number): Uint8Array {

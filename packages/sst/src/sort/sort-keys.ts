@@ -5,10 +5,11 @@
  * Invariants:
  * - Stable: of equal keys the one that came first stays first.
  */
-import { allSteps, compareSlices, eachInSteps, type Steps } from '@clortho/base';
+import { allSteps, compareSlices, eachInSteps, sortedInSteps, type Steps } from '@clortho/base';
 import {
   type KeySlices,
-  placesUpTo,
+  pass,
+  STEP_KEYS,
   sharedLength,
   sortWindows,
   type WindowOrder,
@@ -21,8 +22,7 @@ const RADIX_KEYS_MIN = 64;
 const INSERTED_KEYS_MAX = 12;
 /** After so many sorts within each other keys are compared: each may have parted only a few from the rest. */
 const DEPTH_MAX = 8;
-/** So many keys with equal windows are looked at in one step; one that has to be compared counts as so many more. */
-const STEP_KEYS = 16_384;
+/** Among the keys of a step, one that has to be compared counts as so many more. */
 const COMPARED_WORK = 8;
 
 /** Returns the places of the keys in ascending order. The keys are borrowed for the call. */
@@ -59,7 +59,7 @@ export function sortKeySlices(
   return allSteps(sortKeySlicesInSteps(bytes, starts, ends, ties));
 }
 
-/** As {@link sortKeySlices}, a pass in each step; all is borrowed until the last. */
+/** As {@link sortKeySlices}, in steps of some thousand keys; all is borrowed until the last. */
 export function sortKeySlicesInSteps(
   bytes: Uint8Array,
   starts: Uint32Array,
@@ -73,32 +73,49 @@ function* sorted(keys: KeySlices, ties: Uint8Array | undefined, depth: number): 
   const count = keys.starts.length;
   if (count < RADIX_KEYS_MIN || depth > DEPTH_MAX) {
     ties?.fill(1, 1);
-    return sortByComparing(placesUpTo(count), keys, 0);
+    return count < RADIX_KEYS_MIN
+      ? sortByComparing(placesUpTo(count), keys, 0)
+      : yield* sortManyByComparing(keys);
   }
   const windows = yield* sortWindows(keys);
   const { order } = windows;
   for (let start = 0; start < order.length; ) {
     const long: Uint32Array[] = [];
     start = sortTies(windows, start, keys, ties, long);
-    for (const run of long) reorder(run, yield* sorted(keysAt(keys, run), undefined, depth + 1));
+    for (const run of long) yield* sortRun(run, keys, depth + 1);
     yield;
   }
   return order;
 }
 
-function keysAt({ bytes, starts, ends }: KeySlices, places: Uint32Array): KeySlices {
-  const some = { bytes, starts: new Uint32Array(places.length), ends: new Uint32Array(places.length) };
-  for (let at = 0; at < places.length; at += 1) {
-    some.starts[at] = starts[places[at] as number] as number;
-    some.ends[at] = ends[places[at] as number] as number;
-  }
-  return some;
+/** Sorts places that ascend, by a sort of their own. */
+function* sortRun(places: Uint32Array, { bytes, starts, ends }: KeySlices, depth: number): Steps<void> {
+  const count = places.length;
+  const some = { bytes, starts: new Uint32Array(count), ends: new Uint32Array(count) };
+  yield* pass(count, (from, to) => {
+    for (let at = from; at < to; at += 1) {
+      some.starts[at] = starts[places[at] as number] as number;
+      some.ends[at] = ends[places[at] as number] as number;
+    }
+  });
+  const order = yield* sorted(some, undefined, depth);
+  yield* pass(count, (from, to) => {
+    for (let at = from; at < to; at += 1) order[at] = places[order[at] as number] as number;
+  });
+  places.set(order);
 }
 
-/** Brings `places` into an order of their positions, which is used up. */
-function reorder(places: Uint32Array, order: Uint32Array): void {
-  for (let at = 0; at < order.length; at += 1) order[at] = places[order[at] as number] as number;
-  places.set(order);
+/** Returns 0, 1, 2 … */
+function placesUpTo(count: number): Uint32Array {
+  const places = new Uint32Array(count);
+  for (let place = 0; place < count; place += 1) places[place] = place;
+  return places;
+}
+
+function* sortManyByComparing(keys: KeySlices): Steps<Uint32Array> {
+  const places: number[] = [];
+  yield* eachInSteps(keys.starts, (_, place) => places.push(place));
+  return new Uint32Array(yield* sortedInSteps(places, (left, right) => compareAt(keys, 0, left, right)));
 }
 
 /** Sorts places that ascend, whose keys begin with so many `shared` bytes. */
@@ -151,7 +168,7 @@ function sortTies(
     if (length <= known && haveLength(keys, run, length)) continue;
     if (run.length >= RADIX_KEYS_MIN) long.push(run);
     else {
-      sortByComparing(run, keys, sharedLength(keys, words, run));
+      sortByComparing(run, keys, sharedLength(keys, words, first, run));
       work += COMPARED_WORK * run.length;
     }
   }

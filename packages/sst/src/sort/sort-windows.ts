@@ -11,6 +11,7 @@
  *
  * Invariants:
  * - Stable, and the same either way.
+ * - A step looks at no more keys where there are more.
  */
 import type { Steps } from '@clortho/base';
 import { scratchOf } from '../assembly/scratch.ts';
@@ -39,8 +40,8 @@ const DIGIT_BITS_MANY = 12;
 const MANY_KEYS = 2048;
 const WINDOW_BYTES = 8;
 const HALF_BYTES = 4;
-/** So many keys are sorted in one step, or compared with their neighbours, … */
-const STEP_KEYS = 16_384;
+/** A step of a pass has so many keys. So many are sorted in one step by WebAssembly, … */
+export const STEP_KEYS = 16_384;
 /** … in so much of the scratch memory. */
 const SCRATCH_BYTES_MAX = 2 * 1024 * 1024;
 /** What lies between the keys is copied with them: more than this for each takes longer than WebAssembly saves. */
@@ -77,30 +78,36 @@ export function sortWindowsAtOnce({ bytes, starts, ends }: KeySlices): WindowOrd
   return { order, isTied: scratch.bytes.slice(tiesAt, tiesAt + count), known: shared + WINDOW_BYTES };
 }
 
-/** Without WebAssembly, a pass in each step; a window is two numbers. */
+/** Without WebAssembly; a window is two numbers. */
 export function* sortWindowsInPasses(keys: KeySlices): Steps<WindowOrder> {
   const words = wordsOfKeys(keys);
-  const places = placesUpTo(keys.starts.length);
-  const shared = sharedLength(keys, words, places);
+  const count = keys.starts.length;
+  const places = new Uint32Array(count);
+  let shared = Number.POSITIVE_INFINITY;
+  yield* pass(count, (from, to) => {
+    for (let place = from; place < to; place += 1) places[place] = place;
+    shared = sharedLength(keys, words, 0, places.subarray(from, to), shared);
+  });
   yield;
-  const high = windowsAt(keys, words, shared);
-  yield;
-  const low = windowsAt(keys, words, shared + HALF_BYTES);
+  const high: Windows = { values: new Int32Array(count), differingBits: 0 };
+  const low: Windows = { values: new Int32Array(count), differingBits: 0 };
+  yield* pass(count, (from, to) => {
+    readWindows(high, keys, words, shared, from, to);
+    readWindows(low, keys, words, shared + HALF_BYTES, from, to);
+  });
   yield;
   const order = yield* sortByWindows(places, [low, high]);
-  const isTied = new Uint8Array(order.length);
-  for (let from = 1; from < order.length; from += STEP_KEYS) {
-    markTies(isTied, order, high, low, from);
-    yield;
-  }
+  const isTied = new Uint8Array(count);
+  yield* pass(count, (from, to) => markTies(isTied, order, high.values, low.values, from, to));
   return { order, isTied, known: shared + WINDOW_BYTES };
 }
 
-/** Returns 0, 1, 2 … */
-export function placesUpTo(count: number): Uint32Array {
-  const places = new Uint32Array(count);
-  for (let place = 0; place < count; place += 1) places[place] = place;
-  return places;
+/** Goes through so many keys, `[from, to)` in each step. Those that fit one are done at once: it does not yield then. */
+export function* pass(count: number, work: (from: number, to: number) => void): Steps<void> {
+  for (let from = 0; from < count; from += STEP_KEYS) {
+    work(from, Math.min(count, from + STEP_KEYS));
+    if (count > STEP_KEYS) yield;
+  }
 }
 
 function digitMaskFor(count: number): number {
@@ -112,16 +119,19 @@ export function wordsOfKeys({ bytes }: KeySlices): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
-/** Returns how many leading bytes the keys at some places, at least one, have in common. */
+/** Returns how many leading bytes, `lengthMax` at most, the keys at some places have in common with that at the place `model`. */
 export function sharedLength(
   { bytes, starts, ends }: KeySlices,
   words: DataView,
+  model: number,
   places: Uint32Array,
+  lengthMax: number = Number.POSITIVE_INFINITY,
 ): number {
-  const first = starts[places[0] as number] as number;
-  let length = (ends[places[0] as number] as number) - first;
-  for (let at = 1; at < places.length && length > 0; at += 1) {
+  const first = starts[model] as number;
+  let length = Math.min(lengthMax, (ends[model] as number) - first) >>> 0;
+  for (let at = 0; at < places.length && length > 0; at += 1) {
     const place = places[at] as number;
+    if (place === model) continue;
     const start = starts[place] as number;
     length = Math.min(length, (ends[place] as number) - start);
     let index = 0;
@@ -132,64 +142,95 @@ export function sharedLength(
   return length;
 }
 
-function windowsAt({ bytes, starts, ends }: KeySlices, words: DataView, from: number): Int32Array {
-  const windows = new Int32Array(starts.length);
-  for (let place = 0; place < windows.length; place += 1) {
-    const start = (starts[place] as number) + from;
-    const end = ends[place] as number;
-    windows[place] = start + HALF_BYTES <= end ? words.getInt32(start) : windowOf(bytes, start, end);
-  }
-  return windows;
+/** One half of the windows of all keys. */
+interface Windows {
+  readonly values: Int32Array;
+  /** Those that are not the same in all that were read. */
+  differingBits: number;
 }
 
+/** Reads those of the keys `[from, to)`, which begin at an offset in each, after those of all keys before. */
+function readWindows(
+  windows: Windows,
+  { bytes, starts, ends }: KeySlices,
+  words: DataView,
+  offset: number,
+  from: number,
+  to: number,
+): void {
+  const { values } = windows;
+  let bits = windows.differingBits;
+  for (let place = from; place < to; place += 1) {
+    const start = (starts[place] as number) + offset;
+    const end = ends[place] as number;
+    const value = start + HALF_BYTES <= end ? words.getInt32(start) : windowOf(bytes, start, end);
+    values[place] = value;
+    bits |= value ^ (values[0] as number);
+  }
+  windows.differingBits = bits;
+}
+
+/** For passes of one step: other sorts go on between steps. */
+const sharedCounts = new Int32Array(2 ** DIGIT_BITS_MANY);
+
 /** Returns the order, stably sorted by windows, the least significant first; bits that are the same in all are skipped. */
-function* sortByWindows(order: Uint32Array, all: readonly Int32Array[]): Steps<Uint32Array> {
-  const mask = digitMaskFor(order.length);
-  let from = order;
-  let to: Uint32Array = new Uint32Array(order.length);
-  for (const windows of all) {
-    for (let bits = differingBits(windows); bits !== 0; [from, to] = [to, from]) {
+function* sortByWindows(order: Uint32Array, all: readonly Windows[]): Steps<Uint32Array> {
+  const count = order.length;
+  const maskMax = digitMaskFor(count);
+  const counts = count <= STEP_KEYS ? sharedCounts : new Int32Array(sharedCounts.length);
+  let before = order;
+  let after: Uint32Array = new Uint32Array(count);
+  for (const { values, differingBits } of all) {
+    for (let bits = differingBits; bits !== 0; [before, after] = [after, before]) {
       const shift = 31 - Math.clz32(bits & -bits);
-      sortByDigit(from, to, windows, shift, (bits >>> shift) & mask);
-      bits &= ~(mask << shift);
+      const digit: Digit = { values, shift, mask: (bits >>> shift) & maskMax, counts };
+      counts.fill(0, 0, digit.mask + 1);
+      yield* pass(count, (from, to) => countDigits(digit, from, to));
+      countsToStarts(digit);
+      yield* pass(count, (from, to) => moveByDigit(digit, before, after, from, to));
+      bits &= ~(maskMax << shift);
       yield;
     }
   }
-  return from;
+  return before;
 }
 
-function differingBits(windows: Int32Array): number {
-  const first = windows[0] as number;
-  let bits = 0;
-  for (let place = 1; place < windows.length; place += 1) bits |= (windows[place] as number) ^ first;
-  return bits;
+/** The bits of the windows that a pass sorts by. */
+interface Digit {
+  readonly values: Int32Array;
+  readonly shift: number;
+  readonly mask: number;
+  /** By digit: how many keys have it, then where the next of them goes. */
+  readonly counts: Int32Array;
 }
 
-/** By digit, within one pass: how many keys have it, then where the next of them goes. */
-const counts = new Int32Array(2 ** DIGIT_BITS_MANY);
-
-function sortByDigit(
-  from: Uint32Array,
-  to: Uint32Array,
-  windows: Int32Array,
-  shift: number,
-  mask: number,
-): void {
-  counts.fill(0, 0, mask + 1);
-  for (let place = 0; place < windows.length; place += 1) {
-    const digit = ((windows[place] as number) >>> shift) & mask;
+function countDigits({ values, shift, mask, counts }: Digit, from: number, to: number): void {
+  for (let place = from; place < to; place += 1) {
+    const digit = ((values[place] as number) >>> shift) & mask;
     counts[digit] = (counts[digit] as number) + 1;
   }
+}
+
+function countsToStarts({ mask, counts }: Digit): void {
   for (let digit = 0, start = 0; digit <= mask; digit += 1) {
     const count = counts[digit] as number;
     counts[digit] = start;
     start += count;
   }
-  for (let index = 0; index < from.length; index += 1) {
-    const place = from[index] as number;
-    const digit = ((windows[place] as number) >>> shift) & mask;
+}
+
+function moveByDigit(
+  { values, shift, mask, counts }: Digit,
+  before: Uint32Array,
+  after: Uint32Array,
+  from: number,
+  to: number,
+): void {
+  for (let index = from; index < to; index += 1) {
+    const place = before[index] as number;
+    const digit = ((values[place] as number) >>> shift) & mask;
     const at = counts[digit] as number;
-    to[at] = place;
+    after[at] = place;
     counts[digit] = at + 1;
   }
 }
@@ -200,8 +241,9 @@ function markTies(
   high: Int32Array,
   low: Int32Array,
   from: number,
+  to: number,
 ): void {
-  for (let at = from, end = Math.min(order.length, from + STEP_KEYS); at < end; at += 1) {
+  for (let at = Math.max(1, from); at < to; at += 1) {
     const before = order[at - 1] as number;
     const place = order[at] as number;
     if (high[place] === high[before] && low[place] === low[before]) isTied[at] = 1;
