@@ -94,7 +94,13 @@ function extentOf(parts: readonly FamilyOperations[]): Extent {
 }
 
 /** Copies the keys and values of the operations `[from, to)`. */
-function copyBytesOf({ bytes, offsets }: FamilyOperations, from: number, to: number, columns: Columns, base: number): void {
+function copyBytesOf(
+  { bytes, offsets }: FamilyOperations,
+  from: number,
+  to: number,
+  columns: Columns,
+  base: number,
+): void {
   const start = offsets[2 * from] as number;
   columns.bytes.set(bytes.subarray(start, offsets[2 * to]), base + start);
 }

@@ -257,7 +257,12 @@ function merged(columns: Columns, operations: Uint32Array, from: number, to: num
 }
 
 /** As {@link merged}, by the same halves: sums of fractions have the same last bits. */
-function* mergedInSteps(columns: Columns, operations: Uint32Array, from: number, to: number): Steps<Uint8Array> {
+function* mergedInSteps(
+  columns: Columns,
+  operations: Uint32Array,
+  from: number,
+  to: number,
+): Steps<Uint8Array> {
   yield;
   if (to - from <= STEP_OPERATIONS) return merged(columns, operations, from, to);
   const middle = middleOf(from, to);

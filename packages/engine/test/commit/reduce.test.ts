@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../../src/api.ts';
 import type { Family } from '../../src/catalog/family.ts';
+import { gatherColumns } from '../../src/commit/columns.ts';
 import { type RowSet, reduceBatches } from '../../src/commit/reduce.ts';
 import { parseBatch } from '../../src/input/batch.ts';
 import { BatchMemory } from '../../src/input/batch-memory.ts';
@@ -174,6 +175,76 @@ describe('reducing a group of batches', () => {
       applied(operations).rows,
     );
     expect(copied).toBeLessThanOrEqual(10 * 1000);
+  });
+
+  it('merges many operands of one key in steps, by the halves that it takes for few', () => {
+    let [merges, most] = [0, 0];
+    const merge = (older: Uint8Array, newer: Uint8Array): Uint8Array => {
+      most = Math.max(most, ++merges);
+      return encodeUtf8(`(${decodeUtf8(older)}${decodeUtf8(newer)})`);
+    };
+    const halves = (values: readonly string[]): string => {
+      const middle = Math.ceil(values.length / 2);
+      return values.length === 1
+        ? `${values[0]}`
+        : `(${halves(values.slice(0, middle))}${halves(values.slice(middle))})`;
+    };
+    const values = Array.from({ length: 10_001 }, (_, at) => `${at % 7}`);
+    const operations: Operation[] = [
+      { type: 'del', key: 'a' },
+      ...['a', 'b'].flatMap((key) => values.map((value): Operation => ({ type: 'merge', key, value }))),
+      { type: 'put', key: 'c', value: 'first' },
+      { type: 'merge', key: 'c', value: 'last' },
+      { type: 'put', key: 'd', value: 'alone' },
+    ];
+    const batch = parseBatch(
+      operations,
+      () => ({ ...FAMILIES[0], operator: { ...append, merge } }),
+      new BatchMemory(),
+    );
+    const steps = reduceBatches([batch], newShardMap([]));
+    let step = steps.next();
+    for (; step.done !== true; step = steps.next()) merges = 0;
+    expect(step.value.flatMap(rowsOf)).toEqual([
+      `f0/a put ${halves(values)}`,
+      `f0/b merge ${halves(values)}`,
+      'f0/c put (firstlast)',
+      'f0/d put alone',
+    ]);
+    expect(most).toBeLessThan(2100);
+  });
+
+  it.each([
+    ['one batch of many rows', 1, 70_000, 1, 4],
+    ['many batches of one row', 10_000, 1, 1, 4],
+    ['batches of large values', 2, 40, 100_000, 6],
+  ])('gathers %s in steps', (_, count, rows, valueBytes, steps) => {
+    const batches = Array.from({ length: count }, (_, batch) =>
+      Array.from({ length: rows }, (_, row): Operation => {
+        const name = `${batch}-${row}`;
+        return { type: 'put', key: name, value: name.padEnd(valueBytes, '.') };
+      }),
+    );
+    // In two pieces of memory, unless it is one batch.
+    const memories = [new BatchMemory(), new BatchMemory()];
+    const parsed = batches.map((batch, at) => parseBatch(batch, byName, memories[at % 2] as BatchMemory));
+    expect([...gatherColumns(parsed)].length).toBeGreaterThanOrEqual(steps);
+    const found = allSteps(reduceBatches(parsed, newShardMap([])))
+      .flatMap(rowsOf)
+      .sort();
+    const expected = applied(batches.flat()).rows;
+    expect([found.length, found.findIndex((row, at) => row !== expected[at])]).toEqual([expected.length, -1]);
+  });
+
+  it('gathers an ordinary group at once', () => {
+    const memory = new BatchMemory();
+    const batch = Array.from(
+      { length: 1000 },
+      (_, row): Operation => ({ type: 'put', key: `${row}`, value: 'v' }),
+    );
+    expect([...gatherColumns(Array.from({ length: 8 }, () => parseBatch(batch, byName, memory)))]).toEqual(
+      [],
+    );
   });
 
   it('drops a put that a later range delete covers, though no key comes twice', () => {

@@ -5,7 +5,7 @@
  * Invariants:
  * - Stable: of equal keys the one that came first stays first.
  */
-import { allSteps, compareSlices, eachInSteps, sortedInSteps, type Steps } from '@clortho/base';
+import { allSteps, compareSlices, eachInSteps, type Steps, sortedInSteps } from '@clortho/base';
 import {
   type KeySlices,
   pass,

@@ -1,4 +1,4 @@
-import { compareBytes, concatBytes, randomBelow, seededRandom } from '@clortho/base';
+import { compareBytes, concatBytes, randomBelow, type Steps, seededRandom } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sortKeySlices, sortKeySlicesInSteps, sortKeys } from '../../src/sort/sort-keys.ts';
@@ -102,6 +102,46 @@ describe('sorting keys', () => {
     };
     expect(stepsOf(['a'])).toBeGreaterThan(10);
     expect(stepsOf(['a', 'b'])).toBeGreaterThan(20);
+  });
+
+  describe.each([
+    ['that differ soon', (number: number) => `user:${number}`],
+    ['of two tenants', (number: number) => `${number % 2}/orders/2026/${number}`],
+    ['of which every level parts few', (number: number) => '12345678/'.repeat(Math.min(number, 12)) + number],
+    [
+      'of which only the last shares little',
+      (number: number, isLast: boolean) => (isLast ? 'u~' : `user:${number}`),
+    ],
+    [
+      'of which only the last differs in some bits',
+      (number: number, isLast: boolean) => `${number % 2}${isLast ? '!' : 'a'}${number}`,
+    ],
+  ])('%s', (_, keyOf) => {
+    const keysOf = (count: number, stride: number): string[] =>
+      Array.from({ length: count }, (_, place) => keyOf((place * stride) % count, place === count - 1));
+
+    function sorting(keys: readonly string[]): Steps<Uint32Array> {
+      let end = 0;
+      const ends = Uint32Array.from(keys, ({ length }) => (end += length));
+      const starts = ends.map((keyEnd, place) => keyEnd - (keys[place] as string).length);
+      return sortKeySlicesInSteps(Buffer.from(keys.join('')), starts, ends);
+    }
+
+    it('takes more steps for more keys', () => {
+      const [few, many] = [2 ** 15, 2 ** 18].map((count) => [...sorting(keysOf(count, 7919))].length);
+      expect(many).toBeGreaterThan(4 * (few as number));
+    });
+
+    it('is not disturbed by another sort between any two steps', () => {
+      const keys = keysOf(40_000, 7919);
+      const steps = sorting(keys);
+      const others = keysOf(50_000, 104_729);
+      let other = sorting(others);
+      let step = steps.next();
+      for (; step.done !== true; step = steps.next()) if (other.next().done === true) other = sorting(others);
+      const expected = keys.toSorted();
+      expect(step.value.findIndex((place, at) => keys[place] !== expected[at])).toBe(-1);
+    });
   });
 
   it('of nothing is nothing', () => {
