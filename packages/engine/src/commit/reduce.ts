@@ -12,7 +12,14 @@
  * - Range deletes that overlap become one: at most one of a commit covers a key.
  * - Rows are numbers: their bytes stay where they were gathered.
  */
-import { compareBytes, compareSlices, eachInSteps, partitionPoint, type Steps } from '@clortho/base';
+import {
+  compareBytes,
+  compareSlices,
+  eachInSteps,
+  equalSlices,
+  partitionPoint,
+  type Steps,
+} from '@clortho/base';
 import { mergeValues } from '@clortho/compaction';
 import type { ShardMap } from '@clortho/manifest';
 import {
@@ -158,7 +165,10 @@ function* reduceColumns(columns: Columns): Steps<ReducedRows> {
           ranges.map(({ start, end, before }) => ({ start, end, timestamp: before })),
         );
   const folding: Folding = { columns, order, kinds, values, ties, wipes, long: [], start: 0, rows: 0 };
-  for (foldSome(folding); folding.start < order.length; foldSome(folding)) yield;
+  for (let from = 0; from < order.length; from += STEP_OPERATIONS) {
+    if (from > 0) yield;
+    foldSome(folding, from, Math.min(order.length, from + STEP_OPERATIONS));
+  }
   for (const operands of folding.long)
     values.set(operands[0] as number, yield* mergedInSteps(columns, operands, 0, operands.length));
   const { rows } = folding;
@@ -176,25 +186,24 @@ interface Folding extends ReducedRows {
   rows: number;
 }
 
-function foldSome(folding: Folding): void {
+/** Makes the rows of those keys whose last operation is at one of the positions `[from, to)`. */
+function foldSome(folding: Folding, from: number, to: number): void {
   const { columns, order, kinds, values, ties, wipes, long } = folding;
   let { start, rows } = folding;
-  for (const stop = Math.min(order.length, start + STEP_OPERATIONS); start < stop; ) {
-    const first = order[start] as number;
-    let end = start + 1;
-    while (end < order.length && ties[end] === 1 && hasSameKey(columns, first, order[end] as number))
-      end += 1;
+  for (let end = from + 1; end <= to; end += 1) {
+    const last = order[end - 1] as number;
+    if (end < order.length && ties[end] === 1 && hasSameKey(columns, last, order[end] as number)) continue;
     if (end === start + 1 && wipes === undefined) {
-      order[rows] = first;
-      kinds[rows] = columns.kinds[first] as number;
+      order[rows] = last;
+      kinds[rows] = columns.kinds[last] as number;
       rows += 1;
     } else {
       const row = foldKey(columns, wipes, order, start, end);
       if (row !== undefined) {
-        const { first: from, kind } = row;
-        const operation = order[from] as number;
-        if (end - from > STEP_OPERATIONS) long.push(order.slice(from, end));
-        else if (end - from > 1) values.set(operation, merged(columns, order, from, end));
+        const { first, kind } = row;
+        const operation = order[first] as number;
+        if (end - first > STEP_OPERATIONS) long.push(order.slice(first, end));
+        else if (end - first > 1) values.set(operation, merged(columns, order, first, end));
         order[rows] = operation;
         kinds[rows] = kind;
         rows += 1;
@@ -209,13 +218,7 @@ function foldSome(folding: Folding): void {
 function hasSameKey({ bytes, keyStarts, keyEnds }: Columns, left: number, right: number): boolean {
   const leftStart = keyStarts[left] as number;
   const rightStart = keyStarts[right] as number;
-  const length = (keyEnds[left] as number) - leftStart;
-  if (length !== (keyEnds[right] as number) - rightStart) return false;
-  // From the end, where neighbours differ.
-  for (let index = length - 1; index >= 0; index -= 1) {
-    if (bytes[leftStart + index] !== bytes[rightStart + index]) return false;
-  }
-  return true;
+  return equalSlices(bytes, leftStart, keyEnds[left] as number, bytes, rightStart, keyEnds[right] as number);
 }
 
 /** A row on its way: its value is merged of the operations on its key from the position `first` on. */

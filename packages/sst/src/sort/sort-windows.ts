@@ -170,24 +170,17 @@ function readWindows(
   windows.differingBits = bits;
 }
 
-/** For passes of one step: other sorts go on between steps. */
-const sharedCounts = new Int32Array(2 ** DIGIT_BITS_MANY);
-
 /** Returns the order, stably sorted by windows, the least significant first; bits that are the same in all are skipped. */
 function* sortByWindows(order: Uint32Array, all: readonly Windows[]): Steps<Uint32Array> {
-  const count = order.length;
-  const maskMax = digitMaskFor(count);
-  const counts = count <= STEP_KEYS ? sharedCounts : new Int32Array(sharedCounts.length);
+  const maskMax = digitMaskFor(order.length);
   let before = order;
-  let after: Uint32Array = new Uint32Array(count);
+  let after: Uint32Array = new Uint32Array(order.length);
   for (const { values, differingBits } of all) {
     for (let bits = differingBits; bits !== 0; [before, after] = [after, before]) {
       const shift = 31 - Math.clz32(bits & -bits);
-      const digit: Digit = { values, shift, mask: (bits >>> shift) & maskMax, counts };
-      counts.fill(0, 0, digit.mask + 1);
-      yield* pass(count, (from, to) => countDigits(digit, from, to));
-      countsToStarts(digit);
-      yield* pass(count, (from, to) => moveByDigit(digit, before, after, from, to));
+      const digit: Digit = { values, shift, mask: (bits >>> shift) & maskMax };
+      if (order.length <= STEP_KEYS) sortByDigit(digit, before, after);
+      else yield* sortByDigitInSteps(digit, before, after);
       bits &= ~(maskMax << shift);
       yield;
     }
@@ -200,18 +193,33 @@ interface Digit {
   readonly values: Int32Array;
   readonly shift: number;
   readonly mask: number;
-  /** By digit: how many keys have it, then where the next of them goes. */
-  readonly counts: Int32Array;
 }
 
-function countDigits({ values, shift, mask, counts }: Digit, from: number, to: number): void {
+/** By digit, within one step: how many keys have it, then where the next of them goes. */
+const sharedCounts = new Int32Array(2 ** DIGIT_BITS_MANY);
+
+function sortByDigit(digit: Digit, before: Uint32Array, after: Uint32Array): void {
+  const counts = sharedCounts.fill(0, 0, digit.mask + 1);
+  countDigits(digit, counts, 0, before.length);
+  countsToStarts(digit, counts);
+  moveByDigit(digit, counts, before, after, 0, before.length);
+}
+
+function* sortByDigitInSteps(digit: Digit, before: Uint32Array, after: Uint32Array): Steps<void> {
+  const counts = new Int32Array(digit.mask + 1);
+  yield* pass(before.length, (from, to) => countDigits(digit, counts, from, to));
+  countsToStarts(digit, counts);
+  yield* pass(before.length, (from, to) => moveByDigit(digit, counts, before, after, from, to));
+}
+
+function countDigits({ values, shift, mask }: Digit, counts: Int32Array, from: number, to: number): void {
   for (let place = from; place < to; place += 1) {
     const digit = ((values[place] as number) >>> shift) & mask;
     counts[digit] = (counts[digit] as number) + 1;
   }
 }
 
-function countsToStarts({ mask, counts }: Digit): void {
+function countsToStarts({ mask }: Digit, counts: Int32Array): void {
   for (let digit = 0, start = 0; digit <= mask; digit += 1) {
     const count = counts[digit] as number;
     counts[digit] = start;
@@ -220,7 +228,8 @@ function countsToStarts({ mask, counts }: Digit): void {
 }
 
 function moveByDigit(
-  { values, shift, mask, counts }: Digit,
+  { values, shift, mask }: Digit,
+  counts: Int32Array,
   before: Uint32Array,
   after: Uint32Array,
   from: number,
