@@ -46,6 +46,8 @@ export const STEP_KEYS = 16_384;
 const SCRATCH_BYTES_MAX = 2 * 1024 * 1024;
 /** What lies between the keys is copied with them: more than this for each takes longer than WebAssembly saves. */
 const COPIED_PER_KEY_MAX = 256;
+/** Where keys may share more bytes than this, a step compares fewer. */
+const COMPARED_BYTES_PER_KEY = 64;
 /** The layout of `assembly/sort.ts`. */
 const STARTS_AT = 4 * 2 ** DIGIT_BITS_MANY;
 const BYTES_PER_KEY = 16;
@@ -84,10 +86,12 @@ export function* sortWindowsInPasses(keys: KeySlices): Steps<WindowOrder> {
   const count = keys.starts.length;
   const places = new Uint32Array(count);
   let shared = Number.POSITIVE_INFINITY;
-  yield* pass(count, (from, to) => {
+  const compare = (from: number, to: number): void => {
     for (let place = from; place < to; place += 1) places[place] = place;
     shared = sharedLength(keys, words, 0, places.subarray(from, to), shared);
-  });
+  };
+  const sharedMax = (keys.ends[0] as number) - (keys.starts[0] as number);
+  yield* pass(count, compare, Math.ceil(STEP_KEYS / Math.max(1, sharedMax / COMPARED_BYTES_PER_KEY)));
   yield;
   const high: Windows = { values: new Int32Array(count), differingBits: 0 };
   const low: Windows = { values: new Int32Array(count), differingBits: 0 };
@@ -103,10 +107,14 @@ export function* sortWindowsInPasses(keys: KeySlices): Steps<WindowOrder> {
 }
 
 /** Goes through so many keys, `[from, to)` in each step. Those that fit one are done at once: it does not yield then. */
-export function* pass(count: number, work: (from: number, to: number) => void): Steps<void> {
-  for (let from = 0; from < count; from += STEP_KEYS) {
-    work(from, Math.min(count, from + STEP_KEYS));
-    if (count > STEP_KEYS) yield;
+export function* pass(
+  count: number,
+  work: (from: number, to: number) => void,
+  stepKeys: number = STEP_KEYS,
+): Steps<void> {
+  for (let from = 0; from < count; from += stepKeys) {
+    work(from, Math.min(count, from + stepKeys));
+    if (count > stepKeys) yield;
   }
 }
 

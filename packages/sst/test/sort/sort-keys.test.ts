@@ -144,6 +144,23 @@ describe('sorting keys', () => {
     });
   });
 
+  it('takes more steps where they share much', () => {
+    const stepsOf = (shared: number): number => {
+      const keys = Array.from({ length: 4000 }, (_, place) =>
+        Buffer.from(`${place}`.padStart(shared + 4, '0')),
+      );
+      const ends = Uint32Array.from(keys, ({ length }, place) => (place + 1) * length);
+      return [
+        ...sortKeySlicesInSteps(
+          Buffer.concat(keys),
+          ends.map((end) => end - shared - 4),
+          ends,
+        ),
+      ].length;
+    };
+    expect(stepsOf(4000) - stepsOf(300)).toBeGreaterThan(10);
+  });
+
   it('of nothing is nothing', () => {
     expect([...sortKeys([])]).toEqual([]);
   });
