@@ -166,6 +166,21 @@ describe('outputs that are not held', () => {
     expect(gets).toBeLessThanOrEqual(8);
   });
 
+  it('do not keep the bytes of those before them, which were held, in memory meanwhile', async () => {
+    const gate = newGate();
+    let gets: number | undefined;
+    await using store = await cold(() => (gets === undefined ? gate.wait() : (gets += 1)));
+    for (let from = 0; from < ROWS; from += 20) await store.warm({ gte: keyOf(from), lt: keyOf(from + 6) });
+    const compacted = store.compact();
+    await gate.reached;
+    await new Promise(setImmediate);
+    gets = 0;
+    const [value, requests] = [await store.get(keyOf(14)), gets];
+    gate.open();
+    await compacted;
+    expect([value, requests]).toEqual([putOf(14).value, 1]);
+  });
+
   it('have the inputs answer for them meanwhile, and keep no store from being closed', async () => {
     const gate = newGate();
     const store = await cold((signal) => abortable(gate.wait(), signal));

@@ -17,6 +17,7 @@ export interface Call {
 type Begin = () => Promise<unknown>;
 
 const LARGE_BYTES = 2 ** 20;
+const DEPTH = 12;
 
 /** Draws arguments for a store of so many rows. */
 export class Draw {
@@ -45,6 +46,12 @@ export class Draw {
       { length: count },
       () => `tenant-${below(4)}/orders/2026-12-2${below(3)}/${below(1e9)}`,
     );
+  }
+
+  /** Returns keys of one deep folder, and one of each folder above it. */
+  deepPaths(count: number): string[] {
+    const folderOf = (at: number): string => 'a-folder/'.repeat(Math.min(at, DEPTH));
+    return Array.from({ length: count }, (_, at) => `${folderOf(at)}${randomBelow(this.#random, 1e9)}`);
   }
 
   /** Returns puts of keys with a MiB of noise each. */
@@ -80,6 +87,15 @@ export const CALLS: readonly Call[] = [
   },
   writing('a batch of 200,000 rows', (draw) => draw.puts(draw.keys(200_000))),
   writing('… whose keys are paths', (draw) => draw.puts(draw.paths(200_000))),
+  writing(`… ${DEPTH} folders deep`, (draw) => draw.puts(draw.deepPaths(200_000))),
+  {
+    name: '250 batches of 1,000 rows, at once',
+    rows: 'none',
+    prepare(store, draw) {
+      const batches = Array.from({ length: 250 }, () => draw.puts(draw.keys(1000)));
+      return () => Promise.all(batches.map((batch) => store.write(batch)));
+    },
+  },
   writing('a batch of 50 values of a MiB', (draw) => draw.largePuts(draw.keys(50))),
   writing('20,000 appends to one key', () =>
     Array.from({ length: 20_000 }, (_, at) => ({

@@ -1,5 +1,5 @@
 /** The operations of a group of batches on one family, in one piece of memory, numbered in the order in which they came. */
-import { type Steps, unfilledMemory } from '@clortho/base';
+import { eachInSteps, type Steps, unfilledMemory } from '@clortho/base';
 import type { RowSlices } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { ParsedBatch } from '../input/batch.ts';
@@ -14,34 +14,60 @@ export interface Columns extends RowSlices {
   readonly ranges: readonly RangeOperation[];
 }
 
-/** A step has about so many operations. A batch counts for some more, and so many bytes that are copied for one. */
+/** A step has so many operations, or up to twice that. */
 const STEP_OPERATIONS = 16_384;
-const OPERATIONS_PER_BATCH = 8;
+/** A batch or a range delete counts for so many, … */
+const OPERATIONS_PER_OBJECT = 8;
+/** … and so many bytes that are copied for one, by the average of their batch. */
 const BYTES_PER_OPERATION = 64;
 
 /** Comes to the columns of each family that the batches write to. They borrow the bytes where all lie in one piece of memory. */
 export function* gatherColumns(batches: readonly ParsedBatch[]): Steps<Columns[]> {
   // By number: a family that was bound anew, to other functions, is the same one.
-  const parts = new Map<number, FamilyOperations[]>();
-  for (const { families } of batches) {
+  const byFamily = new Map<number, Parts>();
+  yield* eachInSteps(batches, ({ families }) => {
     for (const operations of families) {
       const { number } = operations.family.record;
-      const known = parts.get(number);
-      if (known === undefined) parts.set(number, [operations]);
-      else known.push(operations);
+      let parts = byFamily.get(number);
+      if (parts === undefined) byFamily.set(number, (parts = new Parts()));
+      parts.add(operations);
     }
-  }
+  });
   const all: Columns[] = [];
-  for (const ofFamily of parts.values()) all.push(yield* join(ofFamily));
+  for (const parts of byFamily.values()) {
+    if (all.length > 0) yield;
+    all.push(yield* join(parts));
+  }
   return all;
 }
 
-function* join(parts: readonly FamilyOperations[]): Steps<Columns> {
-  const { count, length, shared, sharedStart } = extentOf(parts);
+/** What the batches have for one family, and how many operations and bytes that is. */
+class Parts {
+  readonly list: FamilyOperations[] = [];
+  count = 0;
+  length = 0;
+  /** Whether all lie in one piece of memory: then within `[from, to)` of it. */
+  areTogether = true;
+  from = Number.POSITIVE_INFINITY;
+  to = 0;
+
+  add(part: FamilyOperations): void {
+    this.list.push(part);
+    this.count += part.count;
+    this.length += usedBytes(part);
+    this.areTogether &&= part.bytes === this.list[0]?.bytes;
+    this.from = Math.min(this.from, part.offsets[0] as number);
+    this.to = Math.max(this.to, part.offsets[2 * part.count] as number);
+  }
+}
+
+function* join(parts: Parts): Steps<Columns> {
+  const { list, count, length, areTogether } = parts;
+  const { family, bytes } = list.at(-1) as FamilyOperations;
   const ranges: RangeOperation[] = [];
   const columns: Columns = {
-    family: (parts.at(-1) as FamilyOperations).family,
-    bytes: shared ?? new Uint8Array(unfilledMemory(length)),
+    family,
+    bytes: areTogether ? bytes.subarray(parts.from, parts.to) : new Uint8Array(unfilledMemory(length)),
     length,
     keyStarts: new Uint32Array(count),
     keyEnds: new Uint32Array(count),
@@ -50,47 +76,31 @@ function* join(parts: readonly FamilyOperations[]): Steps<Columns> {
     ranges,
   };
   let [first, end, work] = [0, 0, 0];
-  for (const part of parts) {
+  for (const part of list) {
     const used = usedBytes(part);
     // What is to be added to an offset.
-    const base = shared === undefined ? end - (part.offsets[0] as number) : 0 - sharedStart;
-    const weight = shared === undefined ? 1 + used / (BYTES_PER_OPERATION * part.count) : 1;
-    for (const range of part.ranges) ranges.push({ ...range, before: range.before + first });
+    const base = areTogether ? 0 - parts.from : end - (part.offsets[0] as number);
+    const weight = areTogether ? 1 : 1 + used / (BYTES_PER_OPERATION * part.count);
     for (let from = 0, to = 0; from < part.count; from = to) {
+      if (from > 0) yield;
       to = Math.min(part.count, from + Math.ceil(STEP_OPERATIONS / weight));
-      if (shared === undefined) copyBytesOf(part, from, to, columns, base);
+      if (!areTogether) copyBytesOf(part, from, to, columns, base);
       placeOperations(part, from, to, columns, base, first);
-      work += OPERATIONS_PER_BATCH + weight * (to - from);
-      if (work < STEP_OPERATIONS) continue;
-      work = 0;
-      yield;
+      work += weight * (to - from);
     }
+    if (part.ranges.length > 0) yield* placeRanges(part, ranges, first);
     first += part.count;
     end += used;
+    work += OPERATIONS_PER_OBJECT * (1 + part.ranges.length);
+    if (work < STEP_OPERATIONS) continue;
+    work = 0;
+    yield;
   }
   return columns;
 }
 
-/** How many operations and bytes there are; if all lie in one piece of memory, a view that has them, and where that begins. */
-interface Extent {
-  readonly count: number;
-  readonly length: number;
-  readonly shared: Uint8Array | undefined;
-  readonly sharedStart: number;
-}
-
-function extentOf(parts: readonly FamilyOperations[]): Extent {
-  const { bytes } = parts[0] as FamilyOperations;
-  let [count, length, from, to] = [0, 0, Number.POSITIVE_INFINITY, 0];
-  let isTogether = true;
-  for (const part of parts) {
-    from = Math.min(from, part.offsets[0] as number);
-    to = Math.max(to, part.offsets[2 * part.count] as number);
-    count += part.count;
-    length += usedBytes(part);
-    isTogether &&= part.bytes === bytes;
-  }
-  return { count, length, shared: isTogether ? bytes.subarray(from, to) : undefined, sharedStart: from };
+function placeRanges(part: FamilyOperations, ranges: RangeOperation[], first: number): Steps<void> {
+  return eachInSteps(part.ranges, (range) => ranges.push({ ...range, before: range.before + first }));
 }
 
 /** Copies the keys and values of the operations `[from, to)`. */

@@ -63,7 +63,7 @@ interface Bounds {
   readonly end: Uint8Array;
 }
 
-/** So many operations are folded in one step. */
+/** So many operations are gone through in one step, which merges up to twice as many operands. */
 const STEP_OPERATIONS = 1024;
 
 /** Comes to the row sets of batches, by shard and family number. Empty ones are left out. Throws what a merge operator throws. */

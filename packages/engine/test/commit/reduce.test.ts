@@ -236,6 +236,16 @@ describe('reducing a group of batches', () => {
     expect([found.length, found.findIndex((row, at) => row !== expected[at])]).toEqual([expected.length, -1]);
   });
 
+  it('gathers many range deletes in steps, in one batch or in many, and one family after the other', () => {
+    const stepsOf = (batches: readonly Operation[][]): number =>
+      [...gatherColumns(batches.map((batch) => parseBatch(batch, byName, new BatchMemory())))].length;
+    const ranges = (length: number): Operation[] =>
+      Array.from({ length }, (_, at) => ({ type: 'deleteRange', start: `${at}`, end: `${at}!` }));
+    expect(stepsOf([ranges(20_000)])).toBeGreaterThan(5);
+    expect(stepsOf(Array.from({ length: 100 }, () => ranges(200)))).toBeGreaterThan(5);
+    expect(stepsOf([['f0', 'f1'].map((family) => ({ type: 'del', key: 'a', family }))])).toBe(1);
+  });
+
   it('gathers an ordinary group at once', () => {
     const memory = new BatchMemory();
     const batch = Array.from(

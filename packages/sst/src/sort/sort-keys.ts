@@ -59,7 +59,7 @@ export function sortKeySlices(
   return allSteps(sortKeySlicesInSteps(bytes, starts, ends, ties));
 }
 
-/** As {@link sortKeySlices}, in steps of some thousand keys; all is borrowed until the last. */
+/** As {@link sortKeySlices}, in steps of some thousand keys, but that a run of equal ones is passed over in one; all is borrowed until the last. */
 export function sortKeySlicesInSteps(
   bytes: Uint8Array,
   starts: Uint32Array,

@@ -11,7 +11,7 @@
  *
  * Invariants:
  * - Stable, and the same either way.
- * - A step looks at no more keys where there are more.
+ * - More keys take more steps, not longer ones.
  */
 import type { Steps } from '@clortho/base';
 import { scratchOf } from '../assembly/scratch.ts';
