@@ -144,6 +144,28 @@ describe('sorting keys', () => {
     });
   });
 
+  it('that no sort by windows parts compares them in steps', () => {
+    const keys = Array.from({ length: 3000 }, (_, place) =>
+      `${'12345678/'.repeat(Math.min(place, 10))}${(place * 7919) % 3000}`.padEnd(96),
+    );
+    let [looks, most, all] = [0, 0, 0];
+    const bytes = new Proxy(Buffer.from(keys.join('')), {
+      get(target, name): unknown {
+        all += 1;
+        most = Math.max(most, ++looks);
+        return Reflect.get(target, name);
+      },
+    });
+    const starts = Uint32Array.from(keys, (_, place) => 96 * place);
+    for (const _ of sortKeySlicesInSteps(
+      bytes,
+      starts,
+      starts.map((start) => start + 96),
+    ))
+      looks = 0;
+    expect(most).toBeLessThan(all / 4);
+  });
+
   it('takes more steps where they share much', () => {
     const stepsOf = (shared: number): number => {
       const keys = Array.from({ length: 4000 }, (_, place) =>
