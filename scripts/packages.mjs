@@ -206,8 +206,9 @@ async function installAlone() {
   // What a tarball names of its siblings is not published yet.
   const overrides = Object.fromEntries([...packages].map(([name, { tarball }]) => [name, `file:${tarball}`]));
   const settings = { packages: ['*'], hoist: false, overrides };
-  // JSON is YAML.
-  writeFileSync(join(workshop, 'alone', 'pnpm-workspace.yaml'), JSON.stringify(settings));
+  // A line for each: pnpm notes here what was published within the last day, and cannot add to a file that is one JSON object.
+  const lines = Object.entries(settings).map(([name, value]) => `${name}: ${JSON.stringify(value)}\n`);
+  writeFileSync(join(workshop, 'alone', 'pnpm-workspace.yaml'), lines.join(''));
   // No scripts: an example must run with what the tarballs hold.
   const options = ['--ignore-scripts', '--prefer-offline', '--no-frozen-lockfile', '--reporter=append-only'];
   await execute('pnpm', ['install', ...options], { cwd: join(workshop, 'alone') });
