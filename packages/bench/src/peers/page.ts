@@ -72,6 +72,7 @@ export function renderPage(results: Results, machine: string, day: string): stri
     '## Processor time per operation, µs, all threads',
     markdownTable(cpuTable(results)),
     '## Resident memory, MiB, the rows of the benchmark included',
+    'The peak within any round; on other systems than Linux, the most at the end of one.',
     markdownTable(memoryTable(results)),
     '## The longest stretch in which the event loop did not turn, ms',
     'Callers that are answered at once let the loop turn every 2 ms. In brackets: for how many ms of that round the processors of the virtual machine had work and were not run (steal time).',

@@ -1,5 +1,5 @@
 /** What a round came to, and the measuring of it. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { machineMs, type Span } from '../../workload/spans.ts';
 import type { CloudRequests } from '../cloud/modelled-cloud.ts';
 
@@ -8,7 +8,7 @@ export interface Sample {
   /** In the unit of the workload. */
   readonly value: number;
   readonly cpuMicrosPerOp: number;
-  /** Of the whole process, the rows of the benchmark included. */
+  /** The most that the whole process had, the rows of the benchmark included; where the system does not count that, what it had at the end. */
   readonly rssBytes: number;
   /** How long the event loop was busy without a turn, at most: how late it wakes up is no matter of what it does. */
   readonly stallMs: number;
@@ -45,11 +45,14 @@ export interface RunSetup {
 
 /** Linux counts the time of processors in hundredths of a second. */
 const TICK_MS = 10;
+/** A 5 that is written here has Linux count the peak of resident memory anew: proc_pid_clear_refs(5). */
+const CLEAR_REFS = '/proc/self/clear_refs';
 
 /** Measures `work`, which returns how many operations it did; the sample is a rate per second. */
 export async function measured(work: () => Promise<number>): Promise<Sample> {
   const bytesBefore = bytesWritten();
   const stolenBefore = stolenTicks();
+  const mostMemory = watchMemory();
   const longestStretch = watchLoop();
   const cpu = process.cpuUsage();
   const began = machineMs();
@@ -63,7 +66,7 @@ export async function measured(work: () => Promise<number>): Promise<Sample> {
     value: (1000 * ops) / (ended - began),
     span: { began, ended },
     cpuMicrosPerOp: (user + system) / Math.max(1, ops),
-    rssBytes: process.memoryUsage.rss(),
+    rssBytes: mostMemory(),
     stallMs,
     stolenMs: stolenBefore === undefined ? undefined : ((stolenTicks() ?? 0) - stolenBefore) * TICK_MS,
     bytesWritten: bytesBefore === undefined ? undefined : (bytesWritten() ?? 0) - bytesBefore,
@@ -87,6 +90,13 @@ function watchLoop(): () => number {
     clearInterval(looking);
     return longest;
   };
+}
+
+/** Returns what tells {@link Sample.rssBytes} from now on. */
+function watchMemory(): () => number {
+  if (!existsSync(CLEAR_REFS)) return process.memoryUsage.rss;
+  writeFileSync(CLEAR_REFS, '5');
+  return () => 1024 * (countIn('/proc/self/status', /^VmHWM:\s+(\d+) kB$/m) as number);
 }
 
 /** Returns what this process has given the disk, all its threads together. */
