@@ -80,7 +80,8 @@ export function abortable<T>(
       wait.caller = undefined;
       reject(abortedError(signal));
     };
-    const wait: Wait<T> = { caller: { resolve, reject, signal, onAbort } };
+    const wait = new Wait<T>();
+    wait.caller = new Caller(resolve, reject, signal, onAbort);
     if (signal.aborted) onAbort();
     addAbortListener(signal, onAbort);
     follow(work, wait);
@@ -88,19 +89,32 @@ export function abortable<T>(
 }
 
 /** A wait for work. Of a caller who has given up, work that goes on for long keeps no more than this: not its signal, nor its error. */
-interface Wait<T> {
-  caller:
-    | {
-        readonly resolve: (value: T) => void;
-        readonly reject: (error: unknown) => void;
-        readonly signal: AbortSignal;
-        readonly onAbort: () => void;
-      }
-    | undefined;
+class Wait<T> {
+  caller: Caller<T> | undefined;
+}
+
+/** Who waits. Both are classes, because waits may last (see `emptyArray`). */
+class Caller<T> {
+  readonly resolve: (value: T) => void;
+  readonly reject: (error: unknown) => void;
+  readonly signal: AbortSignal;
+  readonly onAbort: () => void;
+
+  constructor(
+    resolve: (value: T) => void,
+    reject: (error: unknown) => void,
+    signal: AbortSignal,
+    onAbort: () => void,
+  ) {
+    this.resolve = resolve;
+    this.reject = reject;
+    this.signal = signal;
+    this.onAbort = onAbort;
+  }
 }
 
 function follow<T>(work: Promise<T>, wait: Wait<T>): void {
-  const end = (): Wait<T>['caller'] => {
+  const end = (): Caller<T> | undefined => {
     if (wait.caller !== undefined) removeAbortListener(wait.caller.signal, wait.caller.onAbort);
     return wait.caller;
   };

@@ -36,8 +36,10 @@ const READS = [
   'scan-reused',
   'scan-50',
   'scan-50-chunks',
+  'latest',
+  'as-of',
 ];
-const COMMITS = ['durable-8', 'durable-1'];
+const COMMITS = ['durable-8', 'durable-1', 'fillrandom'];
 const MIXED = ['ycsb-a', 'ycsb-b', 'ycsb-c', 'ycsb-d', 'ycsb-e', 'ycsb-f', 'p99-beside'];
 
 /** All promises. */
@@ -71,7 +73,7 @@ export const BARS: readonly Bar[] = [
   ...[...READS, ...COMMITS, ...MIXED].map(
     (workload): Bar => ({ workload, measure: 'rssMiB', most: CACHE_MIB + RSS_MIB_BESIDE_CACHE }),
   ),
-  ...[...READS, 'latest', 'as-of', ...COMMITS, 'fillrandom', ...MIXED].map(
+  ...[...READS, ...COMMITS, ...MIXED].map(
     (workload): Bar => ({ workload, measure: 'stallMs', most: STALL_MS_MOST }),
   ),
 ];

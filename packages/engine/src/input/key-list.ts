@@ -1,5 +1,5 @@
 /** The keys of a call that looks at them only later, checked and copied back to back: an array for each takes ten times as long. */
-import { writeBytes } from '@clortho/base';
+import { emptyArray, writeBytes } from '@clortho/base';
 import type { Bytes } from '../api.ts';
 import { keyBytes } from './bytes.ts';
 
@@ -9,7 +9,7 @@ const PIECE_BYTES_MAX = 64 * 1024;
 /** See the module. */
 export class KeyList implements Iterable<Uint8Array> {
   readonly length: number;
-  readonly #pieces: Uint8Array[] = [];
+  readonly #pieces = emptyArray<Uint8Array>();
   /** A key that does not fit behind the one before begins the next piece. */
   readonly #lengths: Uint32Array;
 

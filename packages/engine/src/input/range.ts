@@ -1,6 +1,14 @@
 /** Key ranges as users of a store write them. */
 import { ClorthoError, intervalOf, type KeyInterval } from '@clortho/base';
-import type { Bytes, ChunkOptions, HistoryOptions, KeyRange, Prune, ScanOptions } from '../api.ts';
+import type {
+  Bytes,
+  ChunkOptions,
+  HistoryOptions,
+  KeyRange,
+  Prune,
+  ReadOptions,
+  ScanOptions,
+} from '../api.ts';
 import { keyBytes, owned, ownedKeyBytes } from './bytes.ts';
 import { checkFunction, checkNames, checkScanNames, copyOptions, isRecord } from './known-options.ts';
 import { ownedTime } from './time.ts';
@@ -48,8 +56,24 @@ export function ownedRange({ gte, gt, lte, lt, prefix }: KeyRange): KeyRange {
   return { gte: owned(gte), gt: owned(gt), lte: owned(lte), lt: owned(lt), prefix: owned(prefix) };
 }
 
-/** The options of a scan, the range as {@link ownedRange} returns it: an object of a class, because scans may last (see `emptyArray`). */
-class OwnedScan implements ScanOptions {
+/** The options of a read that looks at them only later, when their caller may have changed them: a class, because reads may last (see `emptyArray`). */
+export class OwnedRead implements ReadOptions {
+  readonly family: ReadOptions['family'];
+  readonly asOf: ReadOptions['asOf'];
+  readonly atLeast: ReadOptions['atLeast'];
+  readonly signal: ReadOptions['signal'];
+
+  /** Copies them; throws as {@link ownedToken} does. */
+  constructor(options: ReadOptions) {
+    this.family = options.family;
+    this.asOf = ownedTime(options.asOf);
+    this.atLeast = ownedToken(options.atLeast);
+    this.signal = options.signal;
+  }
+}
+
+/** Those of a scan, the range as {@link ownedRange} returns it. */
+class OwnedScan extends OwnedRead implements ScanOptions {
   readonly gte: KeyRange['gte'];
   readonly gt: KeyRange['gt'];
   readonly lte: KeyRange['lte'];
@@ -58,12 +82,9 @@ class OwnedScan implements ScanOptions {
   readonly reverse: ScanOptions['reverse'];
   readonly limit: ScanOptions['limit'];
   readonly prune: ScanOptions['prune'];
-  readonly family: ScanOptions['family'];
-  readonly asOf: ScanOptions['asOf'];
-  readonly atLeast: ScanOptions['atLeast'];
-  readonly signal: ScanOptions['signal'];
 
   constructor(options: ScanOptions) {
+    super(options);
     this.gte = owned(options.gte);
     this.gt = owned(options.gt);
     this.lte = owned(options.lte);
@@ -72,10 +93,6 @@ class OwnedScan implements ScanOptions {
     this.reverse = options.reverse;
     this.limit = options.limit;
     this.prune = options.prune === undefined ? undefined : ownedPrune(options.prune);
-    this.family = options.family;
-    this.asOf = ownedTime(options.asOf);
-    this.atLeast = ownedToken(options.atLeast);
-    this.signal = options.signal;
   }
 }
 
@@ -101,7 +118,7 @@ export function ownedHistory(options: HistoryOptions): HistoryOptions {
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if it is no token: a timestamp in its place would name no shard, and any view would do.
  */
-export function ownedToken(token: ScanOptions['atLeast']): ScanOptions['atLeast'] {
+function ownedToken(token: ScanOptions['atLeast']): ScanOptions['atLeast'] {
   if (token === undefined || token === 'latest') return token;
   const copy = { ...token };
   const isVersion = ([shard, version]: [string, number]): boolean =>

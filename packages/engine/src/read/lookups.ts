@@ -9,7 +9,7 @@
  * Invariants:
  * - A rider is looked up like any other key, only later; unless it has to wait for another file, its block is not loaded again, however small the cache is.
  */
-import { abortable, type Clock, Pace, throwIfAborted } from '@clortho/base';
+import { abortable, type Clock, emptyArray, Pace, throwIfAborted } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, sortKeysInSteps } from '@clortho/sst';
 import type { Lookup, LookupTarget } from './lookup.ts';
@@ -51,9 +51,9 @@ export class Lookups<T> {
   readonly #turns: Turns;
   readonly #clock: Clock;
   readonly #signal: AbortSignal | undefined;
-  readonly #all: Running[] = [];
-  readonly #spare: Running[] = [];
-  #blocked: Running[] = [];
+  readonly #all = emptyArray<Running>();
+  readonly #spare = emptyArray<Running>();
+  #blocked = emptyArray<Running>();
   #targetOf: TargetOf = () => undefined;
   /** How many riders this round has, and may have. */
   #riders = 0;
@@ -96,7 +96,7 @@ export class Lookups<T> {
   }
 
   async #run(keys: Iterable<Uint8Array>): Promise<void> {
-    const rest: Uint8Array[] = [];
+    const rest = emptyArray<Uint8Array>();
     let begun = 0;
     for (const key of keys) {
       throwIfAborted(this.#signal);

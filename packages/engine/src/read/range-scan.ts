@@ -73,11 +73,17 @@ export interface RangeScanContext {
   readonly source: ScanSource;
 }
 
-/** Where and when a scan begins. */
-export interface ScanStart {
+/** Where and when a read begins: a class, because reads may last (see `emptyArray`). */
+export class ReadStart {
   readonly view: StoreView;
   /** The time of the read; `undefined` for the newest state of each shard. */
   readonly timestamp: number | undefined;
+
+  /** Of the newest state, unless a time is given. */
+  constructor(view: StoreView, timestamp?: number) {
+    this.view = view;
+    this.timestamp = timestamp;
+  }
 }
 
 /** How to scan. */
@@ -96,7 +102,7 @@ export class RangeScan {
   readonly #context: RangeScanContext;
   readonly #family: Family;
   readonly #options: RangeScanOptions;
-  /** The view that the scan began on, and {@link ScanStart.timestamp}. */
+  /** The view that the scan began on, and {@link ReadStart.timestamp}. */
   #first: StoreView;
   readonly #timestamp: number | undefined;
   readonly #range: KeyInterval;
@@ -129,7 +135,7 @@ export class RangeScan {
   constructor(
     context: RangeScanContext,
     family: Family,
-    start: ScanStart,
+    start: ReadStart,
     range: KeyInterval,
     options: RangeScanOptions,
   ) {

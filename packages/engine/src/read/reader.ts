@@ -6,7 +6,15 @@
  * - A read that loses a file to garbage collection starts over on a newer view, a scan where it left off and at
  *   the same times, a history below its last version; a file that is missing although it is live is `CLORTHO_CORRUPT`.
  */
-import { abortable, type Clock, type Hash64, type KeyInterval, Pace, throwIfAborted } from '@clortho/base';
+import {
+  abortable,
+  type Clock,
+  emptyArray,
+  type Hash64,
+  type KeyInterval,
+  Pace,
+  throwIfAborted,
+} from '@clortho/base';
 import { allFiles, horizonOf, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { NEVER } from '@clortho/sst';
 import type {
@@ -24,8 +32,8 @@ import { checkOutsideFilter } from '../catalog/filter-guard.ts';
 import { checkKeys, heldKeyBytes, keyBytes } from '../input/bytes.ts';
 import { KeyList } from '../input/key-list.ts';
 import { checkReadNames } from '../input/known-options.ts';
-import { keyIntervalOf, ownedToken } from '../input/range.ts';
-import { ownedTime, startTimestampOf, timestampOf } from '../input/time.ts';
+import { keyIntervalOf, OwnedRead } from '../input/range.ts';
+import { startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
 import { viewAfter } from '../view/restarts.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
@@ -44,7 +52,7 @@ import {
   type Reach,
   toVersion,
 } from './point-reads.ts';
-import { RangeScan, type ScanSource, type ScanStart } from './range-scan.ts';
+import { RangeScan, ReadStart, type ScanSource } from './range-scan.ts';
 import { checkStillKept, entryOf, type HistoryPages, readHistory } from './read-history.ts';
 import { NOT_RESIDENT } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
@@ -202,8 +210,7 @@ export class Reader {
     interval: KeyInterval,
     options: Pick<ScanOptions, 'reverse' | 'limit' | 'signal'>,
   ): Scan {
-    const begin = () =>
-      new RangeScan(this.#context, family, { view, timestamp: undefined }, interval, options);
+    const begin = () => new RangeScan(this.#context, family, new ReadStart(view), interval, options);
     return new Scan(begin, options, throwIfAborted);
   }
 
@@ -267,7 +274,7 @@ export class Reader {
     const family = this.#context.family(options.family);
     let below = NEVER;
     let listed = 0;
-    for (const restarts: string[] = []; ; ) {
+    for (const restarts = emptyArray<string>(); ; ) {
       const state = stateOf(view, key);
       try {
         for (const page of this.#historyIn(state, family, key, options, below)) {
@@ -391,7 +398,7 @@ export class Reader {
     let view = this.#viewNow(options) ?? (await this.#viewFor(options));
     const family = this.#context.family(options.family);
     const now = this.#nowOf(family);
-    for (const restarts: string[] = []; ; ) {
+    for (const restarts = emptyArray<string>(); ; ) {
       try {
         const settled = asOf === undefined ? undefined : await this.#settle(view, options, [key]);
         const state = stateOf(settled?.view ?? view, key);
@@ -440,13 +447,15 @@ export class Reader {
   }
 
   /** Returns the view and time of a read of several keys or of an interval, if that takes no request. */
-  #startNow(options: ReadOptions, read: KeysRead): ScanStart | undefined {
+  #startNow(options: ReadOptions, read: KeysRead): ReadStart | undefined {
     const view = this.#viewNow(options);
     if (view === undefined) return undefined;
     const { asOf } = options;
-    if (asOf === undefined) return { view, timestamp: undefined };
+    if (asOf === undefined) return new ReadStart(view);
     const timestamp = this.#timestampNow(asOf, view);
-    return timestamp !== undefined && isSettledIn(view, timestamp, read) ? { view, timestamp } : undefined;
+    return timestamp !== undefined && isSettledIn(view, timestamp, read)
+      ? new ReadStart(view, timestamp)
+      : undefined;
   }
 
   /** Returns the checked timestamp of an `asOf`, unless it takes a newer view to judge it. */
@@ -475,22 +484,15 @@ export class Reader {
   }
 
   /** Returns the view and time of a read; closes the time where it is not settled. */
-  async #settle(
-    view: StoreView,
-    options: ReadOptions,
-    read: KeysRead,
-  ): Promise<{ readonly view: StoreView; readonly timestamp: number | undefined }> {
-    if (options.asOf === undefined) return { view, timestamp: undefined };
+  async #settle(view: StoreView, options: ReadOptions, read: KeysRead): Promise<ReadStart> {
+    if (options.asOf === undefined) return new ReadStart(view);
     const { time, clock, source } = this.#context;
     let known = view;
     if (time === 'external' && isBeyond(known, options.asOf))
       known = await source.atLeast({ atLeast: 'latest', signal: options.signal });
     const timestamp = checkedAsOf(options.asOf, known, time, clock);
     const isSettled = isSettledIn(known, timestamp, read);
-    return {
-      view: isSettled ? known : await source.close(timestamp, read, options.signal),
-      timestamp,
-    };
+    return new ReadStart(isSettled ? known : await source.close(timestamp, read, options.signal), timestamp);
   }
 
   async #restarting<T>(
@@ -499,7 +501,7 @@ export class Reader {
     read: (view: StoreView) => T | Promise<T>,
   ): Promise<T> {
     let view = first;
-    for (const restarts: string[] = []; ; ) {
+    for (const restarts = emptyArray<string>(); ; ) {
       try {
         return await read(view);
       } catch (error) {
@@ -518,11 +520,9 @@ function stepsOf(value: OwnBytes | undefined, family: Family, state: ShardState)
   return isLong ? KEYS_PER_LOOK : 1;
 }
 
-/** Returns options for a call that looks at them only later, when their caller may have changed them. */
+/** Returns options for a call that looks at them only later. */
 function ownedRead(options: ReadOptions): ReadOptions {
-  if (options === NO_OPTIONS) return options;
-  const { family, asOf, atLeast, signal } = options;
-  return { family, asOf: ownedTime(asOf), atLeast: ownedToken(atLeast), signal };
+  return options === NO_OPTIONS ? options : new OwnedRead(options);
 }
 
 /** Tells whether a view still lists a file. */

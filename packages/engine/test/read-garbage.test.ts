@@ -1,15 +1,29 @@
-/** What scans leave to the garbage collector; see decisions 0037, 0043 and 0045. */
+/** What reads leave to the garbage collector; see decisions 0037, 0043 and 0045. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
-function printedBy(name: string, ...flags: string[]): number {
+const LITTLE_NEW_SPACE = ['--min-semi-space-size=1', '--max-semi-space-size=1'];
+
+/** `command` is the name of a script, and its arguments. */
+function printedBy(command: string, ...flags: string[]): number {
+  const [name, ...words] = command.split(' ');
   const script = fileURLToPath(new URL(`support/${name}`, import.meta.url));
-  return Number(execFileSync(process.execPath, ['--expose-gc', ...flags, script], { encoding: 'utf8' }));
+  return Number(
+    execFileSync(process.execPath, ['--expose-gc', ...flags, script, ...words], { encoding: 'utf8' }),
+  );
 }
 
+it.each(['asOf', 'atLeast', 'signal', 'getMany'])(
+  'reads leave next to nothing in old space, however long those before them have waited: %s',
+  (kind) => {
+    // Their options as a literal make it 70 and more.
+    expect(printedBy(`slow-and-quick-reads.js ${kind}`, ...LITTLE_NEW_SPACE)).toBeLessThan(25);
+  },
+);
+
 it('short scans leave next to nothing in old space, however long those before them or their rows have lasted', () => {
-  const bytes = printedBy('long-and-short-scans.js', '--min-semi-space-size=1', '--max-semi-space-size=1');
+  const bytes = printedBy('long-and-short-scans.js', ...LITTLE_NEW_SPACE);
   // One literal that lasts makes it 170 and more.
   expect(bytes).toBeLessThan(100);
 });

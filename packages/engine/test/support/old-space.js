@@ -1,0 +1,30 @@
+/** What calls leave in V8's old space. */
+import { getHeapSpaceStatistics } from 'node:v8';
+
+const CALLS = 30_000;
+const WARM_UP = 10_000;
+const LOOK_EVERY = 1000;
+
+const usedOldSpace = () =>
+  getHeapSpaceStatistics().find(({ space_name }) => space_name === 'old_space').space_used_size;
+
+/** Returns by how many bytes it grows for a call, of which so many are made at once. */
+export async function oldBytesPerCall(call, callers = 1) {
+  let calls = 0;
+  let grown = 0;
+  let last = usedOldSpace();
+  const caller = async () => {
+    while (calls < CALLS) {
+      calls += 1;
+      if (calls % LOOK_EVERY === 0) {
+        const now = usedOldSpace();
+        // A full collection makes it less.
+        if (calls > WARM_UP) grown += Math.max(0, now - last);
+        last = now;
+      }
+      await call(calls);
+    }
+  };
+  await Promise.all(Array.from({ length: callers }, caller));
+  return grown / (CALLS - WARM_UP);
+}
