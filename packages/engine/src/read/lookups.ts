@@ -171,7 +171,7 @@ export class Lookups<T> {
     const [keys, loads] = [this.#blocked.length + this.#riders, this.#loads];
     while (this.#blocked.length > 0) {
       const groups = byLoad(this.#blocked);
-      this.#blocked = [];
+      this.#blocked = emptyArray();
       for (const { waiting } of groups) this.#count((waiting[0] as Running).lookup);
       // One after the other: loads that are begun side by side have no turn between them.
       const far: Group[] = [];

@@ -349,7 +349,7 @@ export class Reader {
   /** Yields keys, and prefetches the rows of the next ones. */
   *#prefetching(keys: KeyList): Generator<Uint8Array, void, undefined> {
     const hashes = new KeyHashes(PREFETCHED_MAX);
-    const next: Uint8Array[] = [];
+    const next = emptyArray<Uint8Array>();
     let left = keys.length;
     for (const key of keys) {
       left -= 1;

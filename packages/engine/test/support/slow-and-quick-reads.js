@@ -25,11 +25,16 @@ const read = {
 for (let round = 0; round < 10; round += 1) {
   const cold = await open('memory:reads', options);
   const waiting = Promise.all(Array.from({ length: SLOW }, (_, number) => read(cold, number)));
-  for (let step = 0; step < 8; step += 1) await globalThis.gc({ type: 'minor' });
+  for (let step = 0; step < 8; step += 1) {
+    globalThis.gc({ type: 'minor' });
+    await Promise.resolve();
+  }
   await waiting;
   await cold.close();
 }
-await oldBytesPerCall((number) => read(writer, number), CALLERS);
-const bytes = await oldBytesPerCall((number) => read(writer, number), CALLERS);
+// What V8 compiles lies there, too, but not in every round.
+let bytes = Number.POSITIVE_INFINITY;
+for (let round = 0; round < 3; round += 1)
+  bytes = Math.min(bytes, await oldBytesPerCall((number) => read(writer, number), CALLERS));
 await writer.close();
 process.stdout.write(`${bytes}\n`);
