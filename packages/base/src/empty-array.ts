@@ -16,3 +16,9 @@ export function emptyArray<T>(): T[] {
 export function arrayOf<T>(...items: T[]): T[] {
   return items;
 }
+
+/** Returns an array of so many holes, made as that of {@link emptyArray} is. */
+export function arrayOfLength<T>(length: number): T[] {
+  // Without `new`, V8 does not count it.
+  return Array<T>(length);
+}

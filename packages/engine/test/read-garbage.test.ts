@@ -22,6 +22,11 @@ it.each(['asOf', 'atLeast', 'signal', 'getMany'])(
   },
 );
 
+it('the array of a getMany is made young, however long those before it have waited for their values', () => {
+  // With `new Array` it is 90 and more, which the test above shows in one process of ten only.
+  expect(printedBy('kept-arrays.js', ...LITTLE_NEW_SPACE)).toBeLessThan(25);
+});
+
 it('short scans leave next to nothing in old space, however long those before them or their rows have lasted', () => {
   const bytes = printedBy('long-and-short-scans.js', ...LITTLE_NEW_SPACE);
   // One literal that lasts makes it 170 and more.

@@ -8,7 +8,14 @@
  * - A version is shown only while no file that is left has a timestamp as high.
  * - No block is loaded that begins above the key.
  */
-import { abortable, type Hash64, hashBytes, keySuccessor, throwIfAborted } from '@clortho/base';
+import {
+  abortable,
+  arrayOfLength,
+  type Hash64,
+  hashBytes,
+  keySuccessor,
+  throwIfAborted,
+} from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import {
   BLOCKED,
@@ -140,7 +147,7 @@ export class KeyVersions {
   /** Returns the readers of those files whose filters allow the key, in their places. */
   async #open(files: readonly FileEntry[], signal: AbortSignal | undefined): Promise<(Sst | undefined)[]> {
     const turn = this.#turn;
-    const opened = new Array<Sst | undefined>(files.length);
+    const opened = arrayOfLength<Sst | undefined>(files.length);
     await overlapping(files.length, OPENINGS_AHEAD_MAX, async (at) => {
       // Not all at once: a file in memory is opened by decoding its index.
       for (let others = at < AT_ONCE_MAX ? undefined : turn?.(); others !== undefined; others = turn?.())

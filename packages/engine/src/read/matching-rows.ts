@@ -13,6 +13,7 @@
  * - Candidates are of one shard of one view. Nothing is read or checked while checked rows are left.
  */
 import {
+  arrayOfLength,
   type Clock,
   ClorthoError,
   compareBytes,
@@ -177,7 +178,7 @@ export class MatchingRows {
   /** Returns what the store has in place of candidates, as far as it is wanted. */
   async #settle(whole: LookupTarget, rows: readonly ScanRow[], doubts: readonly Doubt[]): Promise<ScanRow[]> {
     /** Of a folded one its row; of another one the newest timestamp that was skipped. */
-    const found = new Array<ScanRow | number | undefined>(rows.length);
+    const found = arrayOfLength<ScanRow | number | undefined>(rows.length);
     const folded = { rows: 0, bytes: 0 };
     const taken: UseFound<ScanRow | undefined> = (resolved, _, key) => {
       folded.rows += 1;

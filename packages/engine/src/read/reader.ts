@@ -8,6 +8,7 @@
  */
 import {
   abortable,
+  arrayOfLength,
   type Clock,
   emptyArray,
   type Hash64,
@@ -191,7 +192,7 @@ export class Reader {
     if (turn !== undefined) await abortable(turn, signal);
     const now = this.#nowOf(family);
     return this.#restarting(view, signal, async (known) => {
-      const found = new Array<T | undefined>(keys.length);
+      const found = arrayOfLength<T | undefined>(keys.length);
       const conclude = resolvingTo((resolved) => keep(toVersion(resolved)));
       await new Lookups(found, conclude, this.#context, signal).run(keys, (key, place) => {
         const version = this.#points.version(stateOf(known, key), family, key, now);
@@ -235,13 +236,13 @@ export class Reader {
     const turn = turns.wait(keys.length);
     if (turn !== undefined || keys.length > KEYS_AT_ONCE_MAX)
       return this.#loadMany(new KeyList(keys), ownedRead(options), turn);
-    const all = new Array<Uint8Array>(keys.length);
+    const all = arrayOfLength<Uint8Array>(keys.length);
     // Not `map`, which passes over holes.
     for (let at = 0; at < keys.length; at += 1) all[at] = keyBytes(keys[at] as Bytes);
     const start = this.#startNow(options, all);
     if (start === undefined) return this.#loadMany(new KeyList(all), ownedRead(options));
     const family = this.#context.family(options.family);
-    const values = new Array<OwnBytes | undefined>(all.length);
+    const values = arrayOfLength<OwnBytes | undefined>(all.length);
     const now = this.#nowOf(family);
     const pace = new Pace(clock, KEYS_PER_LOOK);
     const hashes = all.length < PREFETCHED_MIN ? undefined : new KeyHashes(all.length);
@@ -427,7 +428,7 @@ export class Reader {
     const now = this.#nowOf(family);
     return this.#restarting(first, options.signal, async (view) => {
       const asOf = await this.#settle(view, options, keys);
-      const values = new Array<OwnBytes | undefined>(keys.length);
+      const values = arrayOfLength<OwnBytes | undefined>(keys.length);
       await new Lookups(values, resolvingTo(this.#points.toValue), this.#context, options.signal).run(
         keys.length < PREFETCHED_MIN ? keys : this.#prefetching(keys),
         (key, place) => {

@@ -28,3 +28,10 @@ export async function oldBytesPerCall(call, callers = 1) {
   await Promise.all(Array.from({ length: callers }, caller));
   return grown / (CALLS - WARM_UP);
 }
+
+/** The least of three such rounds: what V8 compiles lies there, too, but not in every round. */
+export async function leastOldBytesPerCall(call, callers = 1) {
+  let bytes = Number.POSITIVE_INFINITY;
+  for (let round = 0; round < 3; round += 1) bytes = Math.min(bytes, await oldBytesPerCall(call, callers));
+  return bytes;
+}

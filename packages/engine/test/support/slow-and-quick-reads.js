@@ -1,6 +1,6 @@
 /** Prints how many bytes of old space a read of a kind takes after hundreds that had to wait. Run with `--expose-gc` and little new space. */
 import { open } from '@clortho/engine';
-import { oldBytesPerCall } from './old-space.js';
+import { leastOldBytesPerCall } from './old-space.js';
 
 const ROWS = 5000;
 const SLOW = 300;
@@ -32,9 +32,6 @@ for (let round = 0; round < 10; round += 1) {
   await waiting;
   await cold.close();
 }
-// What V8 compiles lies there, too, but not in every round.
-let bytes = Number.POSITIVE_INFINITY;
-for (let round = 0; round < 3; round += 1)
-  bytes = Math.min(bytes, await oldBytesPerCall((number) => read(writer, number), CALLERS));
+const bytes = await leastOldBytesPerCall((number) => read(writer, number), CALLERS);
 await writer.close();
 process.stdout.write(`${bytes}\n`);
