@@ -82,7 +82,8 @@ export class FamilyHandle {
   #withFamily<T extends object>(options: T, kind: OptionsKind): T & { readonly family: string } {
     // The store refuses it.
     if (!isRecord(options)) return options as never;
-    const copy = copyOptions(options, kind) as T & { family: string };
+    // Not behind the spread, where Node 20 would make a new shape for every call.
+    const copy = { family: this.name, ...copyOptions(options, kind) };
     copy.family = this.name;
     return copy;
   }

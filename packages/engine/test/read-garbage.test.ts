@@ -1,4 +1,4 @@
-/** What reads leave to the garbage collector; see decisions 0037, 0043 and 0045. */
+/** What reads leave to the garbage collector; see decisions 0037, 0043, 0045, 0127 and 0128. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
@@ -26,6 +26,14 @@ it('the array of a getMany is made young, however long those before it have wait
   // With `new Array` it is 90 and more, which the test above shows in one process of ten only.
   expect(printedBy('kept-arrays.js', ...LITTLE_NEW_SPACE)).toBeLessThan(25);
 });
+
+it.each(['family', 'history', 'prune', 'transact'])(
+  'options are copied without a new shape for every call: %s',
+  (kind) => {
+    // With a property added behind a spread it is 200 and more, on Node 20.
+    expect(printedBy(`calls-with-options.js ${kind}`)).toBeLessThan(50);
+  },
+);
 
 it('short scans leave next to nothing in old space, however long those before them or their rows have lasted', () => {
   const bytes = printedBy('long-and-short-scans.js', ...LITTLE_NEW_SPACE);

@@ -10,7 +10,7 @@ import type {
   ScanOptions,
 } from '../api.ts';
 import { keyBytes, owned, ownedKeyBytes } from './bytes.ts';
-import { checkFunction, checkNames, checkScanNames, copyOptions, isRecord } from './known-options.ts';
+import { checkFunction, checkNames, checkScanNames, isRecord } from './known-options.ts';
 import { ownedTime } from './time.ts';
 
 /**
@@ -106,7 +106,8 @@ export function ownedScan(options: ScanOptions): ScanOptions {
 export function ownedHistory(options: HistoryOptions): HistoryOptions {
   checkNames(options, 'history');
   return {
-    ...copyOptions(options, 'history'),
+    family: options.family,
+    signal: options.signal,
     from: ownedTime(options.from),
     to: ownedTime(options.to),
     atLeast: ownedToken(options.atLeast),

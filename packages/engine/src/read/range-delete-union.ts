@@ -76,8 +76,11 @@ export class RangeDeleteUnion implements RangeDeletes {
         direction === 1 ? index.coverFrom(end, 1, after, asOf) : index.coverBelow(start, after, asOf),
       );
       if (next === undefined) break;
-      const bounds = direction === 1 ? { start, end: next.end } : { start: next.start, end };
-      cover = { ...bounds, timestamp: Math.min(timestamp, next.timestamp) };
+      cover = {
+        start: direction === 1 ? start : next.start,
+        end: direction === 1 ? next.end : end,
+        timestamp: Math.min(timestamp, next.timestamp),
+      };
     }
     return cover;
   }

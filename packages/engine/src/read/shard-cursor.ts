@@ -139,7 +139,7 @@ export class ShardRange implements FileCursors {
     if (needed === undefined && options === undefined) return undefined;
     // Without bounds it would pass over all that is needless or does not match, far beyond them.
     const { start: lower, end: upper } = this.interval;
-    return { ...options, lower, upper, needed };
+    return { lower, upper, needed, ...options };
   }
 
   /** Returns the times of the rows that count, if a file has others. */

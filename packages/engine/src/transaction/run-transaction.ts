@@ -25,7 +25,6 @@ import type { CallOptions, Operation, Timestamp, WriteResult } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
 import type { Committer } from '../commit/committer.ts';
 import type { CommitRequest } from '../commit/pending.ts';
-import { copyOptions } from '../input/known-options.ts';
 import { ownedTime, timestampOf } from '../input/time.ts';
 import { type Reader, type ReaderContext, readerAt, type ViewSource } from '../read/reader.ts';
 import type { ReadCheck } from '../read/scan.ts';
@@ -55,7 +54,7 @@ export interface TransactionContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly check: ReadCheck;
-  familyOf(name: string | undefined): Family;
+  readonly familyOf: (name: string | undefined) => Family;
   /** Returns the request that commits operations. Throws `CLORTHO_INVALID`. */
   request(operations: readonly Operation[], options: TransactOptions): CommitRequest;
 }
@@ -69,8 +68,8 @@ export async function runTransaction<T>(
   work: (transaction: Transaction) => Promise<T> | T,
   given: TransactOptions,
 ): Promise<TransactResult<T>> {
-  const options = { ...copyOptions(given, 'transact'), timestamp: ownedTime(given.timestamp) };
-  const { attempts = ATTEMPTS, signal } = options;
+  const { attempts = ATTEMPTS, signal } = given;
+  const options = { timestamp: ownedTime(given.timestamp), signal };
   if (!Number.isSafeInteger(attempts) || attempts < 1) {
     throw new ClorthoError('CLORTHO_INVALID', `a transaction has one attempt or more: attempts=${attempts}`);
   }
@@ -98,7 +97,7 @@ async function runOnce<T>(
   options: TransactOptions,
   conflicts: unknown[],
 ): Promise<TransactResult<T>> {
-  const { keeper, committer } = context;
+  const { keeper, committer, clock, familyOf, check } = context;
   const { view } = keeper;
   // A row that expires while the work goes on is there for all of its reads, or for none.
   const now =
@@ -112,7 +111,15 @@ async function runOnce<T>(
     conflicts.push(error);
     throw error;
   });
-  const transaction = new Transaction({ ...context, view, time: now, reader, signal: options.signal });
+  const transaction = new Transaction({
+    view,
+    time: now,
+    reader,
+    clock,
+    familyOf,
+    check,
+    signal: options.signal,
+  });
   let value: T;
   try {
     value = await abortable(Promise.resolve(work(transaction)), options.signal);
@@ -132,7 +139,7 @@ async function runOnce<T>(
           reader: checker,
           tables: context.reader.tables,
           timestamp,
-          pace: new Pace(context.clock, 1),
+          pace: new Pace(clock, 1),
           signal: options.signal,
         });
       } catch (cause) {
