@@ -55,7 +55,7 @@ import {
   type RowPosition,
 } from '../row.ts';
 import { ByteSink } from '../sink.ts';
-import type { SstSummary } from '../summary.ts';
+import { type SstSummary, summaryOf } from '../summary.ts';
 import { FileOutput } from './file-output.ts';
 import { IndexBuilder } from './index-builder.ts';
 import { ReusedPosition } from './reused-position.ts';
@@ -342,15 +342,7 @@ export class SstWriter {
       codecs: this.#codecs,
     });
     this.#output.append(footer);
-    const { collectors: collected, ...facts } = properties;
-    return {
-      ...facts,
-      bytes: this.#output.length,
-      tailBytes: this.#output.length - dataBytes,
-      statistics: Object.fromEntries(
-        collected.filter(({ bytes }) => bytes.length > 0).map((one) => [one.name, one.bytes]),
-      ),
-    };
+    return summaryOf(properties, this.#output.length - dataBytes, this.#output.length);
   }
 
   /** Ends the block in progress if it has no room for a row of so many bytes. */
