@@ -82,8 +82,9 @@ export class FamilyHandle {
   #withFamily<T extends object>(options: T, kind: OptionsKind): T & { readonly family: string } {
     // The store refuses it.
     if (!isRecord(options)) return options as never;
-    // Not behind the spread, where Node 20 would make a new shape for every call.
+    // Added behind the spread, it would be a new shape for every call (decision 0128).
     const copy = { family: this.name, ...copyOptions(options, kind) };
+    // In place of one that the caller named.
     copy.family = this.name;
     return copy;
   }

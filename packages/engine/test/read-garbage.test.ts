@@ -22,8 +22,8 @@ it.each(['asOf', 'atLeast', 'signal', 'getMany'])(
   },
 );
 
-it('the array of a getMany is made young, however long those before it have waited for their values', () => {
-  // With `new Array` it is 90 and more, which the test above shows in one process of ten only.
+it('an arrayOfLength is made young, however long those before it have lasted', () => {
+  // With `new Array` it is about 90. That a getMany uses it, the test above shows in one process of ten only.
   expect(printedBy('kept-arrays.js', ...LITTLE_NEW_SPACE)).toBeLessThan(25);
 });
 
