@@ -37,6 +37,19 @@ describe('families', () => {
     await store.close();
   });
 
+  it('have handles that keep to their own, whatever family the options name', async () => {
+    const store = await open('memory:', { ...quiet, families: { left: {}, right: {} } });
+    const left = store.family('left');
+    for (const family of ['right', undefined]) {
+      const options: object = { family };
+      await left.put('k', `not ${family}`, options);
+      expect(text(await store.get('k', { family: 'left' }))).toBe(`not ${family}`);
+      expect(text(await left.get('k', options))).toBe(`not ${family}`);
+      expect(await store.get('k', { family })).toBeUndefined();
+    }
+    await store.close();
+  });
+
   it('that are unknown are refused by every call', async () => {
     const store = await open('memory:', quiet);
     const family = 'nowhere';
