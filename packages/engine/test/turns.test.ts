@@ -426,3 +426,28 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 });
+
+describe('the event loop turns while a commit compresses', () => {
+  const value = Buffer.from(Array.from({ length: 400_000 }, (_, at) => `{"id":${at % 9973}}`).join());
+
+  it.each([
+    ['a large value', 'lz4', 0, 30],
+    ['a large value', 'deflate', 0, 60],
+    ['a large value among small ones', 'lz4', 100, 50],
+  ] as const)('%s by %s', async (_, codec, others, more) => {
+    const options = { clock: hastyClock(5), compaction: 'manual', families: { default: { codec } } } as const;
+    await using store = await open('memory:', options);
+    const write = (middle: Uint8Array): Promise<unknown> =>
+      store.write([
+        ...Array.from(
+          { length: others },
+          (_, row) => ({ type: 'put', key: keyOf(2 * row), value: 'small' }) as const,
+        ),
+        { type: 'put', key: keyOf(51), value: middle },
+      ]);
+    const without = await turnsOf(() => write(value.subarray(0, 1000)));
+    expect(await turnsOf(() => write(value))).toBeGreaterThan(without + more);
+    expect(value.equals((await store.get(keyOf(51))) as Uint8Array)).toBe(true);
+    expect(await count(store.scan())).toBe(others + 1);
+  });
+});

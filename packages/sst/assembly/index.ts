@@ -3,7 +3,7 @@
 export { facts } from './block';
 export { shortenMessage } from './crc';
 export { addToFilter } from './hashes';
-export { compress, decompress } from './lz4';
+export { compress, decompress, decompressSome, lastFrom, lastTo } from './lz4';
 export {
   begin,
   enter,

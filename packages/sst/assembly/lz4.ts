@@ -155,46 +155,64 @@ function writeSequence(to: usize, from: usize, literals: usize, distance: usize,
   return extra >= 15 ? writeLength(to + 2, extra - 15) : to + 2;
 }
 
+/** Where the last sequence that `decompressSome` came to is read from, and written to. */
+export let lastFrom: usize = 0;
+export let lastTo: usize = 0;
+
 /** Decompresses `length` bytes at `from` to exactly `room` bytes at `to`. Returns `room`, or 2^32 - 1 if they are no such block. */
 export function decompress(from: usize, length: usize, to: usize, room: usize): usize {
-  const end = from + length;
-  const start = to;
-  const toEnd = to + room;
+  return inline.always(takeSequences(from, from + length, to, to, to + room, false)) ? room : FAILED;
+}
+
+/**
+ * Decompresses a part of a block that begins with a sequence, up to one that is the last, is cut off, has no room or is damaged: see
+ * `lastFrom`. `length` is not 0. Matches may reach the `before` bytes in front of `to`.
+ */
+export function decompressSome(from: usize, length: usize, to: usize, room: usize, before: usize): void {
+  inline.always(takeSequences(from, from + length, to - before, to, to + room, true));
+}
+
+/** Tells whether `[from, end)` has come to exactly `[to, toEnd)`. */
+function takeSequences(from: usize, end: usize, start: usize, to: usize, toEnd: usize, notes: bool): bool {
   while (from < end) {
+    if (notes) {
+      lastFrom = from;
+      lastTo = to;
+    }
     const token = <usize>load<u8>(from++);
     let count = token >> 4;
     if (count == 15) {
       let more: usize;
       do {
-        if (from >= end) return FAILED;
+        if (from >= end) return false;
         more = load<u8>(from++);
         count += more;
       } while (more == 255);
     }
-    if (count > end - from || count > toEnd - to) return FAILED;
+    if (count > end - from || count > toEnd - to) return false;
     copyOver(from, to, to + count);
     from += count;
     to += count;
     if (from == end) break;
-    if (end - from < 2) return FAILED;
+    if (end - from < 2) return false;
     const distance = <usize>load<u16>(from);
     from += 2;
-    if (distance == 0 || distance > to - start) return FAILED;
+    if (distance == 0 || distance > to - start) return false;
     count = token & 15;
     if (count == 15) {
       let more: usize;
       do {
-        if (from >= end) return FAILED;
+        if (from >= end) return false;
         more = load<u8>(from++);
         count += more;
       } while (more == 255);
     }
     count += MATCH_BYTES_MIN;
-    if (count > toEnd - to) return FAILED;
+    if (count > toEnd - to) return false;
     repeat(to, distance, to + count);
     to += count;
   }
-  return to == toEnd ? room : FAILED;
+  return to == toEnd;
 }
 
 /** Writes the bytes that begin `distance` before `to` from there to `end`; they may overlap what they are copied to. */

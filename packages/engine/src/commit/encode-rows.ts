@@ -88,8 +88,9 @@ export class RowEncoder {
     if (blocks === undefined) {
       const count = rows.order.length;
       const step = Math.min(ROWS_PER_LOOK, Math.ceil((count * BYTES_PER_LOOK) / expectedBytes));
-      for (let row = 0; row < count; row += step) {
-        appendRows(writer, rows, row, Math.min(row + step, count));
+      for (let row = 0; row < count; ) {
+        row = appendRows(writer, rows, row, Math.min(row + step, count));
+        if (writer.hasLargeBlock) await pace.run(writer.flushInSteps());
         if (pace.isDue()) await pace.pause();
       }
     } else {
@@ -102,7 +103,7 @@ export class RowEncoder {
       await pace.run(
         eachInSteps(rangeDeletes, ({ start, end }) => writer.addRangeDelete({ start, end, timestamp: 0 })),
       );
-    const summary = writer.finish();
+    const summary = await pace.run(writer.finishInSteps());
     this.#shrinkage.set(family, summary.bytes / expectedBytes);
     const tree = { family: family.record.number, tier: 'delta', level: 0, run: 0, uniform: true } as const;
     return {
@@ -114,11 +115,12 @@ export class RowEncoder {
   }
 }
 
-/** Appends the rows `[from, to)`. */
-function appendRows(writer: SstWriter, rows: ReducedRows, from: number, to: number): void {
+/** Appends the rows `[from, to)`, but none behind one that makes a large block. Returns how far it has come. */
+function appendRows(writer: SstWriter, rows: ReducedRows, from: number, to: number): number {
   const { order, kinds, values, columns } = rows;
   const { bytes, keyStarts, keyEnds, valueEnds } = columns;
-  for (let row = from; row < to; row += 1) {
+  let row = from;
+  for (; row < to && !writer.hasLargeBlock; row += 1) {
     const operation = order[row] as number;
     const keyStart = keyStarts[operation] as number;
     const keyEnd = keyEnds[operation] as number;
@@ -131,6 +133,7 @@ function appendRows(writer: SstWriter, rows: ReducedRows, from: number, to: numb
       writer.append(bytes, keyStart, keyEnd, 0, NEVER, kind, folded, 0, folded.length);
     }
   }
+  return row;
 }
 
 /** Returns how large a file may become, about; it is smaller where its codec finds something. */

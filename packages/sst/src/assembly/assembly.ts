@@ -11,6 +11,7 @@ import { MODULE } from './module.ts';
 export interface AssemblyFunctions {
   compress(from: number, length: number, to: number): number;
   decompress(from: number, length: number, to: number, room: number): number;
+  decompressSome(from: number, length: number, to: number, room: number, before: number): void;
   shortenMessage(from: number, length: number, seed: number): number;
   addToFilter(filter: number, lines: number, pairs: number, count: number): void;
   sortWindows(starts: number, count: number, length: number, digitMask: number): number;
@@ -42,6 +43,8 @@ export interface AssemblyFunctions {
   run(): number;
   beginSlices(slices: number, bytes: number, blockBytes: number, packs: boolean): number;
   encodeSlices(from: number, to: number): number;
+  readonly lastFrom: { readonly value: number };
+  readonly lastTo: { readonly value: number };
   readonly rowsLeft: { readonly value: number };
   readonly stoppedStream: { readonly value: number };
   readonly facts: { readonly value: number };

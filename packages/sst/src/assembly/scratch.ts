@@ -12,19 +12,19 @@ export interface Scratch {
   readonly bytes: Uint8Array;
 }
 
-/** The largest memory that is kept for the next use; a larger one is made for one. */
-export const SCRATCH_BYTES_KEPT: number = 4 * 1024 * 1024;
+/** Larger work is done in pieces, or without it: the memory is kept. */
+const BYTES_MAX = 4 * 1024 * 1024;
 /** What a block of the usual size needs. */
 const BYTES_MIN = 256 * 1024;
 
 let kept: Scratch | undefined;
 
-/** Returns one with at least so many bytes; `undefined` on a runtime without WebAssembly, or without room for it. */
+/** Returns one with at least so many bytes; `undefined` for more than 4 MiB, and on a runtime without WebAssembly or without room for it. */
 export function scratchOf(bytes: number): Scratch | undefined {
   if (kept !== undefined && bytes <= kept.bytes.length) return kept;
-  const isKept = bytes <= SCRATCH_BYTES_KEPT;
-  const assembly = newAssembly(isKept ? Math.max(BYTES_MIN, 2 ** Math.ceil(Math.log2(bytes))) : bytes);
-  const made = assembly && { functions: assembly.functions, bytes: new Uint8Array(assembly.memory.buffer) };
-  if (isKept) kept = made ?? kept;
-  return made;
+  if (bytes > BYTES_MAX) return undefined;
+  const assembly = newAssembly(Math.max(BYTES_MIN, 2 ** Math.ceil(Math.log2(bytes))));
+  if (assembly === undefined) return undefined;
+  kept = { functions: assembly.functions, bytes: new Uint8Array(assembly.memory.buffer) };
+  return kept;
 }

@@ -21,9 +21,14 @@ const SKIP_BITS = 6;
 
 const table = new Int32Array(1 << HASH_BITS);
 
+/** Returns how large the block of so many bytes may become. */
+export function lz4BytesMax(rawBytes: number): number {
+  return rawBytes + Math.floor(rawBytes / 255) + 16;
+}
+
 /** Returns the LZ4 block of `raw` as a copy. */
 export function lz4Compress(raw: Uint8Array): Uint8Array {
-  const target = new Uint8Array(raw.length + Math.floor(raw.length / 255) + 16);
+  const target = new Uint8Array(lz4BytesMax(raw.length));
   const limit = raw.length - MATCH_START_LIMIT;
   const matchEnd = raw.length - LITERALS_LAST;
   table.fill(-1);
@@ -84,7 +89,8 @@ function writeSequence(
   return extra < 15 ? at : writeLength(target, at, extra - 15);
 }
 
-function writeLiterals(
+/** Begins a sequence at `start` with the literals `raw[from, to)`, and returns where they end. */
+export function writeLiterals(
   target: Uint8Array,
   start: number,
   raw: Uint8Array,

@@ -12,7 +12,11 @@ export function encodeByteStrings(sink: ByteSink, strings: readonly Uint8Array[]
   for (let index = 0; index < strings.length; index += 1)
     lengths[index] = (strings[index] as Uint8Array).length;
   encodeIntegers(sink, lengths, strings.length);
-  for (const bytes of strings) sink.copy(bytes, 0, bytes.length);
+  for (const bytes of strings) {
+    // Not by way of a view: V8 would move a small array out of its heap for that.
+    const start = sink.reserve(bytes.length);
+    sink.bytes.set(bytes, start);
+  }
 }
 
 /** Decoded strings: one array, however many there are, because their number is up to who wrote the file. */

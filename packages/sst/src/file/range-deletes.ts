@@ -6,7 +6,7 @@
  * Invariants:
  * - Sorted by start, then timestamp descending, then end; every start is below its end.
  */
-import { compareBytes, compareSlices } from '@clortho/base';
+import { compareBytes, compareSlices, type Steps } from '@clortho/base';
 import {
   type ByteStrings,
   byteStringAt,
@@ -24,22 +24,20 @@ import type { RangeDelete } from '../row.ts';
 import { corruptSection, endSection, type Section, takeVarint } from '../section.ts';
 import type { ByteSink } from '../sink.ts';
 
-/** Encodes range deletes that are sorted by {@link compareRangeDeletes}. */
-export function encodeRangeDeletes(sink: ByteSink, ranges: readonly RangeDelete[]): void {
+/** Encodes range deletes that are sorted by {@link compareRangeDeletes}, a column in a step. */
+export function* encodeRangeDeletes(sink: ByteSink, ranges: readonly RangeDelete[]): Steps<void> {
   sink.varint(ranges.length);
   encodeKeyList(
     sink,
     ranges.map((range) => range.start),
   );
+  yield;
   encodeByteStrings(
     sink,
     ranges.map((range) => range.end),
   );
-  encodeIntegers(
-    sink,
-    Float64Array.from(ranges, (range) => range.timestamp),
-    ranges.length,
-  );
+  yield;
+  encodeIntegers(sink, new Float64Array(ranges.map((range) => range.timestamp)), ranges.length);
 }
 
 /** The range deletes of a file, in their columns: to make an object of each takes many times as long as to decode and check them. */

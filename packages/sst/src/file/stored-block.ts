@@ -14,7 +14,7 @@
  * - A payload is compressed only if that saves an eighth: reading raw bytes is cheaper than inflating them.
  * - Nothing is decompressed before the checksum matched.
  */
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, type Steps } from '@clortho/base';
 import type { Codec } from '../codec/codec.ts';
 import { none } from '../codec/none.ts';
 import { codecById } from '../codec/registry.ts';
@@ -34,11 +34,13 @@ export interface Payload {
 
 /** Returns `raw` as a codec leaves it; `raw` itself where that saves too little. */
 export function payloadOf(raw: Uint8Array, codec: Codec): Payload {
-  if (codec.id !== none.id && raw.length > 0) {
-    const bytes = codec.compress(raw);
-    if (bytes.length <= raw.length - (raw.length >>> 3) && bytes.length < raw.length) return { bytes, codec };
-  }
-  return { bytes: raw, codec: none };
+  return better(raw, raw.length > 0 ? codec.compress(raw) : raw, codec);
+}
+
+/** As {@link payloadOf}, in steps if the codec has any. `raw` is borrowed until the last. */
+export function* payloadInSteps(raw: Uint8Array, codec: Codec): Steps<Payload> {
+  if (codec.compressInSteps === undefined) return payloadOf(raw, codec);
+  return better(raw, yield* codec.compressInSteps(raw), codec);
 }
 
 /** Completes a stored block that begins with its payload and lies at `offset` of the file. */
@@ -108,6 +110,11 @@ export function decodeStoredBlock(
     throw corruptFile(name, offset, `block does not decompress with ${codec.name}`, cause);
   }
   return { bytes, offset: 0, name, fileOffset: offset, bytesMax: maxBlockBytes };
+}
+
+function better(raw: Uint8Array, bytes: Uint8Array, codec: Codec): Payload {
+  const saves = bytes.length <= raw.length - (raw.length >>> 3) && bytes.length < raw.length;
+  return saves ? { bytes, codec } : { bytes: raw, codec: none };
 }
 
 function checkOf(stored: Uint8Array, salt: number, offset: number): number {

@@ -11,7 +11,7 @@
  * - At most 2^21 lines (64 MiB), so that the product above is exact in a double.
  */
 import { ClorthoError } from '@clortho/base';
-import { SCRATCH_BYTES_KEPT, type Scratch, scratchOf } from '../assembly/scratch.ts';
+import { type Scratch, scratchOf } from '../assembly/scratch.ts';
 import { corruptSection, type Section } from '../section.ts';
 import type { ByteSink } from '../sink.ts';
 import type { Filter, FilterFamily } from './filter.ts';
@@ -96,7 +96,7 @@ function encode(sink: ByteSink, { count, halves }: HashPairs, lines: number): vo
   const start = sink.reserve(lines * LINE_BYTES);
   const filter = sink.bytes.subarray(start, sink.offset);
   const needed = filter.length + HANDED_HASHES * HASH_BYTES;
-  const scratch = needed <= SCRATCH_BYTES_KEPT ? scratchOf(needed) : undefined;
+  const scratch = scratchOf(needed);
   if (scratch !== undefined) {
     filter.set(
       filterIn(scratch, lines, new Uint8Array(halves.buffer, halves.byteOffset, count * HASH_BYTES)),

@@ -57,7 +57,7 @@ export class BlockEncoder {
   }
 
   /**
-   * Takes a copy of the slices. Returns `undefined` where they have to be appended one by one: for more than 8 MiB, blocks above 1 MiB,
+   * Takes a copy of the slices. Returns `undefined` where they have to be appended one by one: for more than 8 MiB, blocks or values above 1 MiB,
    * other codecs than LZ4 and none, and on a runtime without WebAssembly.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if the arrays of offsets differ in length.
@@ -70,6 +70,7 @@ export class BlockEncoder {
     if (codec !== 'lz4' && codec !== 'none') return undefined;
     if (!(blockBytes >= 1 && blockBytes <= ENCODED_BLOCK_BYTES_MAX)) return undefined;
     if (slices.bytes.length + BYTES_PER_SLICE * count > BYTES_MAX) return undefined;
+    if (hasLargeRow(slices)) return undefined;
     const workshop = BlockWorkshop.take();
     return workshop && new BlockEncoder(workshop, slices, options);
   }
@@ -109,4 +110,12 @@ export class BlockEncoder {
     this.release();
     throw new ClorthoError('CLORTHO_INVALID', `row is malformed or out of order: row=${row}`);
   }
+}
+
+/** The block of such a row would be one long step. */
+function hasLargeRow({ bytes, keyEnds, valueEnds }: RowSlices): boolean {
+  if (bytes.length <= ENCODED_BLOCK_BYTES_MAX) return false;
+  for (let slice = 0; slice < keyEnds.length; slice += 1)
+    if ((valueEnds[slice] as number) - (keyEnds[slice] as number) > ENCODED_BLOCK_BYTES_MAX) return true;
+  return false;
 }

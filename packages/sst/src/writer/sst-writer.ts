@@ -13,7 +13,15 @@
  * - A row out of order is refused before it changes anything; the writer stays usable.
  * - A collector that throws ends the writer: its statistics would not be those of the rows.
  */
-import { ClorthoError, compareBytes, compareSlices, copyBytes, isBytes } from '@clortho/base';
+import {
+  allSteps,
+  ClorthoError,
+  compareBytes,
+  compareSlices,
+  copyBytes,
+  isBytes,
+  type Steps,
+} from '@clortho/base';
 import { checkBytes } from '../arguments.ts';
 import type { EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Block } from '../block/block.ts';
@@ -34,7 +42,13 @@ import {
 } from '../file/footer.ts';
 import { encodeProperties } from '../file/properties.ts';
 import { compareRangeDeletes, encodeRangeDeletes } from '../file/range-deletes.ts';
-import { ENVELOPE_BYTES, type Payload, payloadOf, sealStoredBlock } from '../file/stored-block.ts';
+import {
+  ENVELOPE_BYTES,
+  type Payload,
+  payloadInSteps,
+  payloadOf,
+  sealStoredBlock,
+} from '../file/stored-block.ts';
 import { KeyHashes } from '../filter/key-hashes.ts';
 import {
   BLOCK_BYTES_MAX,
@@ -63,6 +77,8 @@ import { type ResolvedWriterOptions, resolveWriterOptions, type SstWriterOptions
 
 /** What a key and its row take in a file, about: room for their hashes is made from that. */
 const BYTES_PER_KEY = 64;
+/** Deflate takes a few milliseconds for so much. */
+const LARGE_BLOCK_BYTES = 64 * 1024;
 const PROPERTIES_BYTES_ESTIMATE = 300;
 const ABSENT: SectionSize = { stored: 0, raw: 0 };
 
@@ -234,6 +250,29 @@ export class SstWriter {
     );
   }
 
+  /** Whether the block in progress is full, and so large that {@link flushInSteps} is worth it. */
+  get hasLargeBlock(): boolean {
+    return this.#builder.weight > Math.max(LARGE_BLOCK_BYTES, this.#options.blockBytes) && !this.#finished;
+  }
+
+  /**
+   * Ends the block in progress, as the next row would if it is full. A step copies the block at most once, or compresses for a few milliseconds;
+   * zstd has one step for all. Until the last step the writer is closed, and it stays so if that is not taken.
+   *
+   * @throws {ClorthoError} `CLORTHO_CLOSED` after {@link finish}; `CLORTHO_INVALID` if the file has too many blocks; what a collector throws.
+   */
+  *flushInSteps(): Steps<void> {
+    if (this.#finished) throw finishedError();
+    if (this.#builder.rows === 0) return;
+    this.#checkBlocks();
+    this.#finished = true;
+    yield;
+    this.#builder.encode(this.#sink);
+    yield;
+    this.#endBlock(yield* payloadInSteps(this.#raw(), this.#options.codec));
+    this.#finished = false;
+  }
+
   /**
    * Adds a range delete, in any order, copying its bounds.
    *
@@ -287,6 +326,11 @@ export class SstWriter {
    *   deletes or blocks for one file.
    */
   finish(): SstSummary {
+    return allSteps(this.finishInSteps());
+  }
+
+  /** As {@link finish}: the index, the filter and each pass over the range deletes are a step. */
+  *finishInSteps(): Steps<SstSummary> {
     if (this.#finished) throw finishedError();
     this.#flush();
     this.#finished = true;
@@ -296,6 +340,7 @@ export class SstWriter {
     const { codec, filter, salt, timestampsAbsent, collectors } = this.#options;
     const dataBytes = this.#output.length;
     this.#ranges.sort(compareRangeDeletes);
+    yield;
     const rowFacts: RowFacts = {
       rawBytes: this.#rawBytes,
       blocks: this.#index.blocks,
@@ -317,14 +362,17 @@ export class SstWriter {
         bytes: statisticOf((this.#collectors[index] as Collector).finishFile()),
       })),
     };
+    yield;
     const sink = this.#sink;
     const partitions = this.#index.finish(sink);
     for (const partition of partitions) this.#store(partition);
     const index = this.#section(codec);
+    yield;
     if (filter !== undefined && this.#rows > 0) filter.encode(sink, this.#hashes as KeyHashes);
     // A good filter has no redundancy that a codec could find.
     const filterSize = sink.offset === 0 ? ABSENT : this.#section(none);
-    if (this.#ranges.length > 0) encodeRangeDeletes(sink, this.#ranges);
+    yield;
+    if (this.#ranges.length > 0) yield* encodeRangeDeletes(sink, this.#ranges);
     const rangeDeletes = sink.offset === 0 ? ABSENT : this.#section(codec);
     const packed = encodeProperties(properties);
     sink.copy(packed, 0, packed.length);
@@ -466,14 +514,18 @@ export class SstWriter {
 
   /** Turns the block in progress into stored bytes and an index entry. */
   #flush(): void {
-    const builder = this.#builder;
-    const { rows } = builder;
-    if (rows === 0) return;
+    if (this.#builder.rows === 0) return;
     this.#checkBlocks();
-    builder.encode(this.#sink);
-    const size = this.#section(this.#options.codec);
+    this.#builder.encode(this.#sink);
+    this.#endBlock(payloadOf(this.#raw(), this.#options.codec));
+  }
+
+  /** `payload` is made of the block in progress, which the sink holds. */
+  #endBlock(payload: Payload): void {
+    const builder = this.#builder;
+    const size = this.#endSection(payload);
     this.#index.add(builder.entry(), size, this.#blockStatistics());
-    this.#lastKey = copyBytes(builder.keys.view(), builder.keyOffsets[rows - 1]);
+    this.#lastKey = copyBytes(builder.keys.view(), builder.keyOffsets[builder.rows - 1]);
     builder.reset(Math.max(this.#options.blockBytes, 1024), this.#options.memory);
   }
 
@@ -484,17 +536,21 @@ export class SstWriter {
 
   /** Stores what the sink holds as the next block of the file. */
   #section(codec: Codec): SectionSize {
-    const sink = this.#sink;
-    const raw = sink.offset;
-    if (raw > BLOCK_BYTES_MAX) {
-      throw new ClorthoError(
-        'CLORTHO_INVALID',
-        `file needs a section above ${BLOCK_BYTES_MAX} bytes: bytes=${raw}`,
-      );
-    }
-    const stored = this.#store(payloadOf(sink.view(), codec));
-    sink.reset(4 * this.#options.blockBytes);
-    return { stored, raw };
+    return this.#endSection(payloadOf(this.#raw(), codec));
+  }
+
+  /** Returns what the sink holds, a view. */
+  #raw(): Uint8Array {
+    const raw = this.#sink.view();
+    if (raw.length <= BLOCK_BYTES_MAX) return raw;
+    const problem = `file needs a section above ${BLOCK_BYTES_MAX} bytes`;
+    throw new ClorthoError('CLORTHO_INVALID', `${problem}: bytes=${raw.length}`);
+  }
+
+  #endSection(payload: Payload): SectionSize {
+    const size = { stored: this.#store(payload), raw: this.#sink.offset };
+    this.#sink.reset(4 * this.#options.blockBytes);
+    return size;
   }
 
   /** Appends a stored block to the file and returns its size. */
@@ -544,7 +600,10 @@ function tooLong(keyBytes: number, valueBytes: number): ClorthoError {
 }
 
 function finishedError(): ClorthoError {
-  return new ClorthoError('CLORTHO_CLOSED', 'the file is finished, or one of its collectors has failed');
+  return new ClorthoError(
+    'CLORTHO_CLOSED',
+    'the file is finished, is amid a flush, or one of its collectors has failed',
+  );
 }
 
 /** Returns a copy of what a collector has come to. Other numbers than bytes would be cut, and rule out rows that match. */

@@ -1,8 +1,10 @@
 import { execFileSync } from 'node:child_process';
+import { allSteps } from '@clortho/base';
 import fc from 'fast-check';
 import { compressSync, uncompressSync } from 'lz4-napi';
 import { describe, expect, it } from 'vitest';
-import { lz4, lz4Assembly, lz4Portable } from '../../src/codec/lz4.ts';
+import { decompressInWindows, lz4, lz4Assembly, lz4Portable } from '../../src/codec/lz4.ts';
+import { compressInPieces } from '../../src/codec/lz4-pieces.ts';
 
 /** Bytes with repeats near and far, long runs, records of one layout, and noise. */
 const bytesArbitrary = fc
@@ -24,6 +26,8 @@ const bytesArbitrary = fc
     { maxLength: 60, size: 'max' },
   )
   .map((parts) => new Uint8Array(Buffer.concat(parts)));
+
+const pieceArbitrary = fc.oneof(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 5000 }));
 
 /** Compares arrays quickly. */
 function same(left: Uint8Array, right: Uint8Array): boolean {
@@ -101,6 +105,24 @@ describe.each([
     expect(same(codec.decompress(codec.compress(small).slice(), 50), small)).toBe(true);
   });
 
+  it('makes one block of pieces of any size, which the library of others reads', () => {
+    fc.assert(
+      fc.property(bytesArbitrary, pieceArbitrary, (raw, pieceBytes) => {
+        const stored = allSteps(compressInPieces(raw, codec.compress, pieceBytes));
+        return same(uncompressedByOthers(stored, raw.length), raw);
+      }),
+      { numRuns: 200 },
+    );
+  });
+
+  it('joins literals of every length', () => {
+    for (let length = 0; length <= 540; length += 1) {
+      const raw = Buffer.concat([new Uint8Array(600 - length), noise(2 * length), new Uint8Array(50)]);
+      const stored = allSteps(compressInPieces(raw, codec.compress, 600));
+      expect(same(uncompressedByOthers(stored, raw.length), raw)).toBe(true);
+    }
+  });
+
   it('throws on anything else, without reading or writing out of bounds', () => {
     fc.assert(
       fc.property(
@@ -121,6 +143,59 @@ describe.each([
       { numRuns: 500 },
     );
   });
+});
+
+describe('windows', () => {
+  it('of any size read what the library of others wrote', () => {
+    fc.assert(
+      fc.property(bytesArbitrary, pieceArbitrary, (raw, windowBytes) =>
+        same(decompressInWindows(compressSync(Buffer.from(raw)).subarray(4), raw.length, windowBytes), raw),
+      ),
+      { numRuns: 300 },
+    );
+  });
+
+  it('have all that a match can reach', () => {
+    const far = noise(65_535).fill(0, 100);
+    const raw = Buffer.concat([far, far, far]);
+    for (const windowBytes of [1000, 70_000])
+      expect(same(decompressInWindows(lz4Portable.compress(raw), raw.length, windowBytes), raw)).toBe(true);
+  });
+
+  it('make of a damaged block what the decoder in TypeScript does', () => {
+    const outcomeOf = (decompress: () => Uint8Array): string => {
+      try {
+        return Buffer.from(decompress()).toString('base64');
+      } catch (error) {
+        return String(error);
+      }
+    };
+    const editsArbitrary = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 3 });
+    const offArbitrary = fc.oneof(fc.constant(0), fc.integer({ min: -20, max: 20 }));
+    fc.assert(
+      fc.property(bytesArbitrary, pieceArbitrary, editsArbitrary, offArbitrary, (raw, window, edits, off) => {
+        const stored = lz4.compress(raw).slice();
+        for (const [at, byte] of edits) stored[at % stored.length] = byte;
+        const rawBytes = Math.max(0, raw.length + off);
+        expect(outcomeOf(() => decompressInWindows(stored, rawBytes, window))).toBe(
+          outcomeOf(() => lz4Portable.decompress(stored, rawBytes)),
+        );
+      }),
+      { numRuns: 500 },
+    );
+  });
+});
+
+it('needs no memory of WebAssembly for each large block', () => {
+  const script = `
+    const { lz4 } = await import('${new URL('../../dist/codec/lz4.js', import.meta.url).href}');
+    let made = 0;
+    WebAssembly.Memory = class extends WebAssembly.Memory { constructor(size) { super(size); made += 1; } };
+    const raw = Buffer.alloc(5_000_000, 'large');
+    for (let round = 0; round < 5; round += 1) lz4.decompress(lz4.compress(raw), raw.length);
+    console.log(String(made));`;
+  const printed = execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
+  expect(Number(printed)).toBeLessThanOrEqual(1);
 });
 
 describe('records of one layout', () => {

@@ -1,4 +1,4 @@
-import { ClorthoError, isClorthoError } from '@clortho/base';
+import { allSteps, ClorthoError, isClorthoError } from '@clortho/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BlockBuilder } from '../../src/block/block-builder.ts';
@@ -56,10 +56,10 @@ const table = bytesOf((sink) => {
 });
 
 const ranges = bytesOf((sink) => {
-  encodeRangeDeletes(
-    sink,
-    keys.slice(0, 38).map((start, at) => ({ start, end: keys[at + 2] as Uint8Array, timestamp: 5 })),
-  );
+  const all = keys
+    .slice(0, 38)
+    .map((start, at) => ({ start, end: keys[at + 2] as Uint8Array, timestamp: 5 }));
+  allSteps(encodeRangeDeletes(sink, all));
 });
 
 const properties = encodeProperties({

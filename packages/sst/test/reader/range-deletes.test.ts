@@ -1,5 +1,5 @@
 /** Files with many range deletes: a row is not held against each of them, and opening makes no object of any. */
-import { compareBytes, encodeUtf8 } from '@clortho/base';
+import { allSteps, compareBytes, encodeUtf8 } from '@clortho/base';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { compareRangeDeletes, encodeRangeDeletes, RangeDeleteColumns } from '../../src/file/range-deletes.ts';
@@ -67,7 +67,7 @@ it('columns of range deletes are taken exactly if none is empty and all are in o
       // A column of keys cannot hold them otherwise.
       const written = drawn.toSorted((left, right) => compareBytes(left.start, right.start));
       const sink = new ByteSink();
-      encodeRangeDeletes(sink, written);
+      allSteps(encodeRangeDeletes(sink, written));
       const decode = (): RangeDelete[] => new RangeDeleteColumns(sectionOf(sink.view()), undefined).slice();
       const isValid = written.every(
         (one, at) =>

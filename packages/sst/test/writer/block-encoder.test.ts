@@ -78,7 +78,8 @@ describe('a block encoder', () => {
   });
 
   it('also where its memory grows on the way', () => {
-    expectSameFiles([put('c'), put('b', 5_000_000), put('a'), put('k'.repeat(65_535))], OPTIONS, 0);
+    const large = ['b', 'd', 'e', 'f', 'g'].map((key) => put(key, 2 ** 20));
+    expectSameFiles([put('c'), ...large, put('a'), put('k'.repeat(65_535), 2 ** 20)], OPTIONS, 0);
   });
 
   it.each([
@@ -136,7 +137,9 @@ describe('a block encoder', () => {
   });
 
   it('leaves to the writer what it cannot do', () => {
-    expect(BlockEncoder.begin(slicesOf([put('a', 9_000_000)]), OPTIONS)).toBeUndefined();
+    const many = Array.from({ length: 9 }, (_, at) => put(`${at}`, 1_000_000));
+    expect(BlockEncoder.begin(slicesOf(many), OPTIONS)).toBeUndefined();
+    expect(BlockEncoder.begin(slicesOf([put('a'), put('b', 2 ** 20 + 1)]), OPTIONS)).toBeUndefined();
     expect(BlockEncoder.begin(slicesOf([put('a')]), { ...OPTIONS, codec: 'deflate' })).toBeUndefined();
     expect(BlockEncoder.begin(slicesOf([put('a')]), { ...OPTIONS, blockBytes: 2 ** 21 })).toBeUndefined();
   });
