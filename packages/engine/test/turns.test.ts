@@ -431,9 +431,9 @@ describe('the event loop turns while a commit compresses', () => {
   const value = Buffer.from(Array.from({ length: 400_000 }, (_, at) => `{"id":${at % 9973}}`).join());
 
   it.each([
-    ['a large value', 'lz4', 0, 30],
+    ['a large value', 'lz4', 0, 19],
     ['a large value', 'deflate', 0, 60],
-    ['a large value among small ones', 'lz4', 100, 50],
+    ['a large value among small ones', 'lz4', 100, 38],
   ] as const)('%s by %s', async (_, codec, others, more) => {
     const options = { clock: hastyClock(5), compaction: 'manual', families: { default: { codec } } } as const;
     await using store = await open('memory:', options);

@@ -11,11 +11,14 @@
  * - The result depends on the input alone.
  */
 
+/** The shortest match. */
+export const MATCH_BYTES_MIN = 4;
+/** How far back a match may begin. */
+export const REACH_BYTES = 65_535;
+
 const HASH_BITS = 13;
-const MATCH_BYTES_MIN = 4;
 const LITERALS_LAST = 5;
 const MATCH_START_LIMIT = 12;
-const OFFSET_MAX = 65_535;
 /** After 2^6 misses in a row the step grows: bytes that do not compress are passed quickly. */
 const SKIP_BITS = 6;
 
@@ -41,7 +44,7 @@ export function lz4Compress(raw: Uint8Array): Uint8Array {
     const slot = Math.imul(word, 0x9e3779b1) >>> (32 - HASH_BITS);
     let candidate = table[slot] as number;
     table[slot] = position;
-    if (candidate < 0 || position - candidate > OFFSET_MAX || read32(raw, candidate) !== word) {
+    if (candidate < 0 || position - candidate > REACH_BYTES || read32(raw, candidate) !== word) {
       position += misses++ >>> SKIP_BITS;
       continue;
     }
@@ -74,7 +77,8 @@ export function lz4Compress(raw: Uint8Array): Uint8Array {
   return target.subarray(0, at);
 }
 
-function writeSequence(
+/** Writes the literals `raw[anchor, position)` at `start`, and a match of `extra` bytes more than the shortest. Returns where they end. */
+export function writeSequence(
   target: Uint8Array,
   start: number,
   raw: Uint8Array,

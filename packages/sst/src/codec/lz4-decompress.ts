@@ -5,8 +5,8 @@
  * - Writes exactly `rawBytes` bytes or throws; reads nothing beyond the input.
  */
 import { unfilledMemory } from '@clortho/base';
+import { MATCH_BYTES_MIN } from './lz4-compress.ts';
 
-const MATCH_BYTES_MIN = 4;
 /** Fewer bytes are copied faster one by one. */
 const BULK_BYTES_MIN = 33;
 

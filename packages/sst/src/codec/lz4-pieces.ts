@@ -1,39 +1,44 @@
 /**
- * One LZ4 block out of pieces that are compressed by themselves. Only the last sequence of a block may lack a match, so the literals that a
- * piece ends with join those that the next one begins with.
+ * One LZ4 block out of pieces that are compressed by themselves, each behind as much of the one before as a match can reach.
  *
- *     pieces   [ a match | b match | c ]  [ d ]  [ e match | f ]
- *     block    [ a match | b match | c d e match | f ]
+ *     pieces   [ a ~~~~ b ~~~~~~ c ]                  letters are literals, ~ are matches
+ *                     [ d ~~~~~~~~~~~~~ e ~~~~ f ]
+ *     block    [ a ~~~~ b ~~~~~~|~~~~~~ e ~~~~ f ]    goes on with the first match that reaches beyond its own last one
  *
  * Invariants:
- * - No match is nearer to the end of the block than to that of its piece: the rules of the format for an end hold.
+ * - Every match keeps the distance to the end of its piece that the format demands of a block.
  */
 import { type Steps, unfilledMemory } from '@clortho/base';
-import { lz4BytesMax, writeLiterals } from './lz4-compress.ts';
+import { lz4BytesMax, MATCH_BYTES_MIN, REACH_BYTES, writeLiterals, writeSequence } from './lz4-compress.ts';
 
-/** Half a millisecond. No match reaches into another piece, which costs text three bytes in a thousand. */
-const PIECE_BYTES = 256 * 1024;
+/** Two milliseconds of text. */
+const PIECE_BYTES = 1024 * 1024;
+/** A match that is cut keeps so much: with the five literals that end a piece, it begins twelve bytes before the end. */
+const CUT_BYTES_MIN = 7;
 
 /** Returns the block of `raw` in memory of its own. What `compress` returns is used at once. */
 export function* compressInPieces(
   raw: Uint8Array,
   compress: (piece: Uint8Array) => Uint8Array,
   pieceBytes: number = PIECE_BYTES,
+  reachBytes: number = REACH_BYTES,
 ): Steps<Uint8Array> {
   const block = new Uint8Array(unfilledMemory(lz4BytesMax(raw.length)));
   let length = 0;
   let anchor = 0;
   for (let start = 0; start < raw.length; start += pieceBytes) {
-    const end = Math.min(raw.length, start + pieceBytes);
-    const piece = compress(raw.subarray(start, end));
-    const last = lastSequenceOf(piece);
-    if (last > 0) {
-      const literals = literalsAt(piece, 0);
-      length = writeLiterals(block, length, raw, anchor, start + literals, (piece[0] as number) & 15);
-      const rest = piece.subarray(1 + bytesOfLength(literals) + literals, last);
-      block.set(rest, length);
-      length += rest.length;
-      anchor = end - literalsAt(piece, last);
+    const from = Math.max(0, start - reachBytes);
+    const piece = compress(raw.subarray(from, start + pieceBytes));
+    const sequence = new Sequence(piece, from);
+    while (!sequence.isLast && sequence.matchEnd < anchor + CUT_BYTES_MIN) sequence.next();
+    if (!sequence.isLast) {
+      const { distance, matchEnd, end } = sequence;
+      const cut = Math.max(anchor, sequence.matchStart);
+      length = writeSequence(block, length, raw, anchor, cut, distance, matchEnd - cut - MATCH_BYTES_MIN);
+      sequence.skipToLast();
+      block.set(piece.subarray(end, sequence.start), length);
+      length += sequence.start - end;
+      anchor = sequence.matchEnd;
     }
     yield;
   }
@@ -43,28 +48,46 @@ export function* compressInPieces(
   return block.subarray(0, length);
 }
 
-/** Returns where the sequence without a match begins. */
-function lastSequenceOf(block: Uint8Array): number {
-  for (let start = 0; ; ) {
-    const literals = literalsAt(block, start);
-    let next = start + 1 + bytesOfLength(literals) + literals;
-    if (next >= block.length) return start;
-    next += 2;
-    if (((block[start] as number) & 15) === 15) while (block[next++] === 255);
-    start = next;
+/** Shows one sequence after the other of a block that is sound. The last one has no match, and leaves the one before in the fields. */
+class Sequence {
+  /** Where it is in the block. */
+  start = 0;
+  end = 0;
+  isLast = false;
+  /** Where its match is in the raw bytes. */
+  matchStart = 0;
+  matchEnd: number;
+  distance = 0;
+  readonly #block: Uint8Array;
+
+  /** Shows the first of a block that was made of the raw bytes from `rawStart` on. */
+  constructor(block: Uint8Array, rawStart: number) {
+    this.#block = block;
+    this.matchEnd = rawStart;
+    this.next();
   }
-}
 
-/** Returns how many literals a sequence has. */
-function literalsAt(block: Uint8Array, start: number): number {
-  let count = (block[start] as number) >>> 4;
-  if (count < 15) return count;
-  let at = start + 1;
-  for (; block[at] === 255; at += 1) count += 255;
-  return count + (block[at] as number);
-}
+  next(): void {
+    const block = this.#block;
+    this.start = this.end;
+    const token = block[this.end++] as number;
+    const literals = this.#length(token >>> 4);
+    this.end += literals;
+    this.isLast = this.end >= block.length;
+    if (this.isLast) return;
+    this.distance = (block[this.end++] as number) | ((block[this.end++] as number) << 8);
+    this.matchStart = this.matchEnd + literals;
+    this.matchEnd = this.matchStart + MATCH_BYTES_MIN + this.#length(token & 15);
+  }
 
-/** Returns how many bytes behind its token a length takes. */
-function bytesOfLength(length: number): number {
-  return length < 15 ? 0 : 1 + Math.floor((length - 15) / 255);
+  skipToLast(): void {
+    while (!this.isLast) this.next();
+  }
+
+  #length(nibble: number): number {
+    let length = nibble;
+    for (let more = nibble === 15 ? 255 : 0; more === 255; length += more)
+      more = this.#block[this.end++] as number;
+    return length;
+  }
 }

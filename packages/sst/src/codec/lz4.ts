@@ -8,7 +8,7 @@
 import { allSteps, type Steps } from '@clortho/base';
 import { type Scratch, scratchOf } from '../assembly/scratch.ts';
 import type { Codec } from './codec.ts';
-import { lz4BytesMax, lz4Compress } from './lz4-compress.ts';
+import { lz4BytesMax, lz4Compress, REACH_BYTES } from './lz4-compress.ts';
 import { Lz4Decoder, lz4Decompress } from './lz4-decompress.ts';
 import { compressInPieces } from './lz4-pieces.ts';
 
@@ -19,10 +19,8 @@ const SLACK_BYTES = 32;
 const EXPANSION_MAX = 256;
 /** A block of no more is not cut into pieces: any that a `BlockEncoder` makes. */
 const WHOLE_BYTES_MAX = 1.5 * 1024 * 1024;
-/** So much of a larger one is decompressed at a time, … */
+/** So much of a larger one is decompressed at a time, behind what its matches can reach. */
 const WINDOW_BYTES = 256 * 1024;
-/** … behind as much of what came before as a match can reach. */
-const REACH_BYTES = 64 * 1024;
 
 /** LZ4 in TypeScript alone. */
 export const lz4Portable: Codec = codecOf(lz4Compress, lz4Decompress);

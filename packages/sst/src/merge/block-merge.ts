@@ -6,7 +6,7 @@
  *     lane 2   [block][block] ─┘            └──▶ stream 2   [block][block]
  *
  * It drops the versions that no time needs; whoever has operands to fold, or anything to ask of a row, merges with {@link MergingCursor}. No two inputs may have
- * the same key at the same timestamp. What comes out are the bytes that {@link SstWriter} makes of the same rows.
+ * the same key at the same timestamp. What comes out are the bytes that {@link SstWriter} makes of the same rows, but for blocks above 1.5 MiB, which that compresses in pieces.
  *
  * Invariants:
  * - Views are valid until the next call.

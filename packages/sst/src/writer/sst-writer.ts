@@ -9,7 +9,7 @@
  * per block.
  *
  * Invariants:
- * - Bytes depend on the rows and options alone (and on the LZ4 implementation): equal calls give equal files.
+ * - Bytes depend on the rows and options alone (and on the LZ4 implementation, and for deflate on what is flushed in steps): equal calls give equal files.
  * - A row out of order is refused before it changes anything; the writer stays usable.
  * - A collector that throws ends the writer: its statistics would not be those of the rows.
  */
@@ -250,7 +250,7 @@ export class SstWriter {
     );
   }
 
-  /** Whether the block in progress is full, and so large that {@link flushInSteps} is worth it. */
+  /** Whether the block in progress is one row that is larger than a block, and than 64 KiB: then {@link flushInSteps} is worth it. */
   get hasLargeBlock(): boolean {
     return this.#builder.weight > Math.max(LARGE_BLOCK_BYTES, this.#options.blockBytes) && !this.#finished;
   }
@@ -329,7 +329,7 @@ export class SstWriter {
     return allSteps(this.finishInSteps());
   }
 
-  /** As {@link finish}: the index, the filter and each pass over the range deletes are a step. */
+  /** As {@link finish}: the last block, the index, the filter and each pass over the range deletes are a step, however large. To compress those is one, too. */
   *finishInSteps(): Steps<SstSummary> {
     if (this.#finished) throw finishedError();
     this.#flush();

@@ -107,8 +107,8 @@ describe.each([
 
   it('makes one block of pieces of any size, which the library of others reads', () => {
     fc.assert(
-      fc.property(bytesArbitrary, pieceArbitrary, (raw, pieceBytes) => {
-        const stored = allSteps(compressInPieces(raw, codec.compress, pieceBytes));
+      fc.property(bytesArbitrary, pieceArbitrary, fc.nat(300), (raw, pieceBytes, reachBytes) => {
+        const stored = allSteps(compressInPieces(raw, codec.compress, pieceBytes, reachBytes));
         return same(uncompressedByOthers(stored, raw.length), raw);
       }),
       { numRuns: 200 },
@@ -118,9 +118,25 @@ describe.each([
   it('joins literals of every length', () => {
     for (let length = 0; length <= 540; length += 1) {
       const raw = Buffer.concat([new Uint8Array(600 - length), noise(2 * length), new Uint8Array(50)]);
-      const stored = allSteps(compressInPieces(raw, codec.compress, 600));
+      const stored = allSteps(compressInPieces(raw, codec.compress, 600, 0));
       expect(same(uncompressedByOthers(stored, raw.length), raw)).toBe(true);
     }
+  });
+
+  it('ends a block of pieces as the format demands, however short the last piece is', () => {
+    for (let length = 100; length <= 130; length += 1) {
+      const stored = allSteps(compressInPieces(new Uint8Array(length), codec.compress, 100));
+      const literals = stored.length - 1 - stored.findLastIndex((byte) => byte !== 0);
+      expect(literals).toBeGreaterThanOrEqual(5);
+      expect(same(uncompressedByOthers(stored, length), new Uint8Array(length))).toBe(true);
+    }
+  });
+
+  it('stores what repeats from afar once, however many pieces there are', () => {
+    const raw = Buffer.alloc(8 * 2 ** 20, noise(32_768));
+    const stored = codec.compress(raw);
+    expect(stored.length).toBeLessThan(70_000);
+    expect(same(uncompressedByOthers(stored, raw.length), raw)).toBe(true);
   });
 
   it('throws on anything else, without reading or writing out of bounds', () => {

@@ -53,7 +53,7 @@ describe('a large block', () => {
   });
 
   it.each([
-    ['lz4', 12],
+    ['lz4', 5],
     ['deflate', 48],
   ] as const)('takes steps by its size: %s', (codec, least) => {
     const writer = new SstWriter({ codec });
