@@ -434,6 +434,7 @@ describe('the event loop turns while a commit compresses', () => {
     ['a large value', 'lz4', 0, 19],
     ['a large value', 'deflate', 0, 60],
     ['a large value among small ones', 'lz4', 100, 38],
+    ['a large value among small ones', 'deflate', 100, 80],
   ] as const)('%s by %s', async (_, codec, others, more) => {
     const options = { clock: hastyClock(5), compaction: 'manual', families: { default: { codec } } } as const;
     await using store = await open('memory:', options);

@@ -42,6 +42,21 @@ function uncompressedByOthers(stored: Uint8Array, rawBytes: number): Uint8Array 
   return uncompressSync(sized);
 }
 
+/** Returns where in the raw bytes the last match of a block begins and ends. */
+function lastMatchOf(stored: Uint8Array): [start: number, end: number] {
+  let at = 0;
+  const lengthOf = (nibble: number, more = nibble === 15): number =>
+    more ? lengthOf(nibble + (stored[at] as number), stored[at++] === 255) : nibble;
+  for (let [start, end] = [0, 0]; ; ) {
+    const token = stored[at++] as number;
+    const literals = lengthOf(token >>> 4);
+    at += literals + 2;
+    if (at > stored.length) return [start, end];
+    start = end + literals;
+    end = start + 4 + lengthOf(token & 15);
+  }
+}
+
 it('is WebAssembly where the runtime has that', () => {
   expect(lz4).toBe(lz4Assembly);
 });
@@ -126,8 +141,9 @@ describe.each([
   it('ends a block of pieces as the format demands, however short the last piece is', () => {
     for (let length = 100; length <= 130; length += 1) {
       const stored = allSteps(compressInPieces(new Uint8Array(length), codec.compress, 100));
-      const literals = stored.length - 1 - stored.findLastIndex((byte) => byte !== 0);
-      expect(literals).toBeGreaterThanOrEqual(5);
+      const [matchStart, matchEnd] = lastMatchOf(stored);
+      expect(length - matchStart).toBeGreaterThanOrEqual(12);
+      expect(length - matchEnd).toBeGreaterThanOrEqual(5);
       expect(same(uncompressedByOthers(stored, length), new Uint8Array(length))).toBe(true);
     }
   });

@@ -1,4 +1,6 @@
+import { allSteps } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
+import type { Codec } from '../../src/codec/codec.ts';
 import { codecById, codecByName, codecNames } from '../../src/codec/registry.ts';
 
 describe('the codecs', () => {
@@ -28,6 +30,16 @@ describe('the codecs', () => {
       expect(codec.decompress(stored, bytes).buffer.byteLength).toBeLessThan(1.25 * bytes);
     }
   });
+
+  it.each([0, 1, 65_535, 65_536, 65_537, 131_072])(
+    'deflate ends a stream of %i bytes that it makes in steps',
+    (bytes) => {
+      const codec = codecByName('deflate');
+      const raw = Buffer.alloc(bytes, 'again and ');
+      const stored = allSteps((codec as Required<Codec>).compressInSteps(raw));
+      expect(raw.equals(codec.decompress(stored, bytes))).toBe(true);
+    },
+  );
 
   it('that do not exist are refused', () => {
     expect(() => codecByName('brotli' as never)).toThrow(

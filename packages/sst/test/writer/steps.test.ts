@@ -1,6 +1,7 @@
 /** A writer whose caller pauses within large blocks, and at the end of the file. */
 import { allSteps, concatBytes, encodeUtf8, equalBytes, type Steps } from '@clortho/base';
 import { describe, expect, it } from 'vitest';
+import { scratchOf } from '../../src/assembly/scratch.ts';
 import { codecNames } from '../../src/codec/registry.ts';
 import { type CodecName, countBy, PUT, type Row, Sst, SstWriter } from '../../src/index.ts';
 
@@ -16,7 +17,7 @@ function put(key: string, valueBytes: number): Row {
 function countSteps(steps: Steps<unknown>): number {
   let count = 0;
   for (const _ of steps) {
-    fileOf([put('other', 50_000)], 'lz4');
+    scratchOf(1)?.bytes.fill(count);
     count += 1;
   }
   return count;
@@ -38,7 +39,7 @@ function fileOf(
 }
 
 describe('a large block', () => {
-  const sizes = [10, 3 * MIB, 70_000, 2 * 65_536 - 30, MIB, 10, 10, 2 * MIB];
+  const sizes = [10, 3 * MIB, 70_000, MIB, 10, 10, 2 * MIB];
   const rows = sizes.map((bytes, at) => put(`key ${at}`, bytes));
 
   it.each([...codecNames])('is read as it was written in steps, and is hardly larger: %s', async (codec) => {
