@@ -20,6 +20,8 @@ const ROW_OVERHEAD_BYTES: usize = 12;
 const ROW_COLUMN_BYTES: usize = 48;
 /** What they take besides: a head each, and two varints. */
 const HEAD_BYTES: usize = 80;
+/** A larger block is left as it is, for `src/codec/lz4.ts` to compress in pieces. */
+const WHOLE_BYTES_MAX: usize = 3 << 19;
 
 /** One block in progress. */
 @unmanaged
@@ -133,7 +135,7 @@ export function encodeBlock(builder: Builder): void {
   let payload = block;
   let payloadBytes = rawBytes;
   let isSmaller = false;
-  if (isPacked) {
+  if (isPacked && rawBytes <= WHOLE_BYTES_MAX) {
     const room = rawBytes + rawBytes / 255 + 32;
     if (room > packedRoom) {
       packedRoom = roomOf(room);

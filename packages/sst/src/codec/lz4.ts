@@ -17,8 +17,8 @@ const INPUT_START = 16 * 1024;
 const SLACK_BYTES = 32;
 /** A run is at best 255 bytes per length byte. */
 const EXPANSION_MAX = 256;
-/** A block of no more is not cut into pieces: any that a `BlockEncoder` makes. */
-const WHOLE_BYTES_MAX = 1.5 * 1024 * 1024;
+/** A block of no more is not cut into pieces: any that a `BlockEncoder` makes. `assembly/block.ts` has the same bound. */
+export const WHOLE_BYTES_MAX: number = 1.5 * 1024 * 1024;
 /** So much of a larger one is decompressed at a time, behind what its matches can reach. */
 const WINDOW_BYTES = 256 * 1024;
 

@@ -6,7 +6,7 @@
  *     lane 2   [block][block] ─┘            └──▶ stream 2   [block][block]
  *
  * It drops the versions that no time needs; whoever has operands to fold, or anything to ask of a row, merges with {@link MergingCursor}. No two inputs may have
- * the same key at the same timestamp. What comes out are the bytes that {@link SstWriter} makes of the same rows, but for blocks above 1.5 MiB, which that compresses in pieces.
+ * the same key at the same timestamp. What comes out are the bytes that {@link SstWriter} makes of the same rows.
  *
  * Invariants:
  * - Views are valid until the next call.
@@ -15,9 +15,10 @@ import { ClorthoError } from '@clortho/base';
 import type { AssemblyFunctions } from '../assembly/assembly.ts';
 import { BlockWorkshop, type EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Codec } from '../codec/codec.ts';
-import { lz4 } from '../codec/lz4.ts';
+import { lz4, WHOLE_BYTES_MAX } from '../codec/lz4.ts';
 import { none } from '../codec/none.ts';
 import { codecById } from '../codec/registry.ts';
+import { payloadOf } from '../file/stored-block.ts';
 import { BLOCK_BYTES_MAX, KEY_BYTES_MAX } from '../limits.ts';
 import type { StoredBlocks } from '../reader/stored-blocks.ts';
 import { FlatRangeDeletes } from './flat-range-deletes.ts';
@@ -45,6 +46,7 @@ export class BlockMerge {
   lane = 0;
   readonly #workshop: BlockWorkshop;
   readonly #functions: AssemblyFunctions;
+  readonly #packs: boolean;
   readonly #sources: (StoredBlocks | undefined)[];
   /** A bit for each lane that was given neither a block nor its end. */
   #unfed: number;
@@ -64,7 +66,8 @@ export class BlockMerge {
     this.#functions = workshop.functions;
     this.#sources = Array.from({ length: lanes }, () => undefined);
     this.#unfed = 2 ** lanes - 1;
-    this.#functions.begin(lanes, blockBytes, codec === 'lz4', TARGETS.indexOf(into), timestampMin);
+    this.#packs = codec === 'lz4';
+    this.#functions.begin(lanes, blockBytes, this.#packs, TARGETS.indexOf(into), timestampMin);
     const pinsAt = this.#functions.beginRetention(horizon, newestHorizon, ttl, versions, pins.length);
     const windowsAt = this.#functions.beginStreams(windows.length);
     const deletesAt = this.#functions.roomForBytes(deletes?.bytes ?? 0);
@@ -184,9 +187,12 @@ export class BlockMerge {
     return this.#keyOf(this.#functions.winner());
   }
 
-  /** What `BLOCK` was returned for. */
+  /** What `BLOCK` was returned for. One of more than 1.5 MiB is compressed when it is asked for. */
   get block(): EncodedBlock {
-    return this.#workshop.block;
+    const { block } = this.#workshop;
+    if (!this.#packs || block.rawBytes <= WHOLE_BYTES_MAX) return block;
+    const { bytes, codec } = payloadOf(block.payload, lz4);
+    return { ...block, payload: bytes, isCompressed: codec === lz4 };
   }
 
   /** Gives up the memory. The merge must not be used afterwards. */

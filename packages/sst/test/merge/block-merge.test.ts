@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { corpusOf } from '../../fuzz/corpus/corpus.ts';
 import { Draw, seedOf } from '../../fuzz/draw.ts';
 import { trialOf } from '../../fuzz/fuzz-case.ts';
+import { WHOLE_BYTES_MAX } from '../../src/codec/lz4.ts';
 import {
   BLOCK,
   BLOCKED,
@@ -122,6 +123,16 @@ it('rows from a byte to many megabytes give the bytes that the writer gives them
         expect(Buffer.compare(bytes, merged)).toBe(0);
       }
     }
+  }
+});
+
+it('blocks on both sides of the size that is compressed in pieces give them, too', async () => {
+  for (let valueBytes = WHOLE_BYTES_MAX - 40; valueBytes <= WHOLE_BYTES_MAX; valueBytes += 1) {
+    const rows: Row[] = [
+      { key: Uint8Array.of(1), timestamp: 5, kind: PUT, value: new Uint8Array(valueBytes) },
+    ];
+    const merged = await mergedAlone(Sst.openBytes(encodeSst(rows, { codec: 'none' }).bytes), 700);
+    expect(Buffer.compare(encodeSst(rows, { blockBytes: 700 }).bytes, merged)).toBe(0);
   }
 });
 
