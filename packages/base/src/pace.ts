@@ -3,6 +3,8 @@
  *
  * Promises that are settled at once never leave the current turn of the event loop, so a loop over them starves
  * timers, sockets and worker threads although it awaits on every step.
+ *
+ * Pieces of work that have paused all go on in the next turn, one after the other. So where there are many, each has a shorter stretch.
  */
 import type { Clock } from './clock.ts';
 import type { Steps } from './steps.ts';
@@ -11,9 +13,17 @@ import { unfilledMemory } from './unfilled-memory.ts';
 /** The longest such stretch in milliseconds, unless told otherwise. */
 const SLICE_MS = 4;
 
+/** An event loop, and how many pieces of work wait for its next turn. */
+interface Loop {
+  paused: number;
+}
+
+const loops = new WeakMap<Clock, Loop>();
+
 /** Measures one piece of work. */
 export class Pace {
   readonly #clock: Clock;
+  readonly #loop: Loop;
   readonly #stepsPerLook: number;
   readonly #sliceMs: number;
   #steps = 0;
@@ -23,6 +33,7 @@ export class Pace {
   /** Begins to measure; the clock is read once per `stepsPerLook` steps. */
   constructor(clock: Clock, stepsPerLook: number, sliceMs: number = SLICE_MS) {
     this.#clock = clock;
+    this.#loop = loopOf(clock);
     this.#stepsPerLook = stepsPerLook;
     this.#sliceMs = sliceMs;
     this.#started = clock.monotonic();
@@ -33,12 +44,15 @@ export class Pace {
     this.#steps += steps;
     if (this.#steps < this.#stepsPerLook) return false;
     this.#steps = 0;
-    return this.#clock.monotonic() - this.#started > this.#sliceMs;
+    return this.#clock.monotonic() - this.#started > this.#sliceMs / (1 + this.#loop.paused);
   }
 
   /** Lets everything else that is ready run. Those who work side by side share the pause, and the stretch after it: theirs would add up. */
   pause(): Promise<void> {
-    this.#pausing ??= this.#clock.sleep(0).finally(() => {
+    if (this.#pausing !== undefined) return this.#pausing;
+    this.#loop.paused += 1;
+    this.#pausing = this.#clock.sleep(0).finally(() => {
+      this.#loop.paused -= 1;
       this.#pausing = undefined;
       this.#started = this.#clock.monotonic();
     });
@@ -58,6 +72,12 @@ export class Pace {
       if (this.isDue()) await this.pause();
     }
   }
+}
+
+function loopOf(clock: Clock): Loop {
+  let loop = loops.get(clock);
+  if (loop === undefined) loops.set(clock, (loop = { paused: 0 }));
+  return loop;
 }
 
 /** How much is copied between two looks at the clock: fresh memory takes a page fault for every 4 KiB. */
