@@ -11,6 +11,8 @@ import {
   type Clock,
   ClorthoError,
   isClorthoError,
+  type Limiter,
+  limiter,
   Pace,
   throwIfAborted,
   withEither,
@@ -78,6 +80,8 @@ const GAP_BYTES_MAX = 8 * MIB;
 /** And so much for what operands were folded to. */
 const FOLD_FRACTION = 1 / 128;
 const CLOSE_MS_MAX = 120_000;
+/** So many calls of `warm` are under way at a time: they fill the connections to a bucket, and each takes a step in every turn. */
+const WARMINGS_MAX = 64;
 
 /** See the module. */
 export class Parts {
@@ -90,6 +94,7 @@ export class Parts {
   readonly times: TimeCloser;
   readonly compactor: Compactor;
   readonly collector: GarbageCollector;
+  readonly warmings: Limiter = limiter(WARMINGS_MAX);
   readonly #opened: Opened;
   readonly #clock: Clock;
   readonly #known: KnownRows;

@@ -202,7 +202,7 @@ export class Store {
    * Brings near what reads of a range will want: the indexes and filters of the files that hold its newest rows, and their
    * bytes to the cache on disk; without one, their blocks into memory. Stops short of pushing out anything else, but for
    * blocks that were hardly used, and pages on disk of files that were replaced, or that this process has neither written nor asked for in ten minutes.
-   * History stays where it is. With `follow`, it goes on in the background once it has resolved.
+   * History stays where it is. With `follow`, it goes on in the background once it has resolved. Beyond 64 calls at a time, the next ones wait.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID`, `CLORTHO_CORRUPT`, `CLORTHO_UNAVAILABLE`, `CLORTHO_ABORTED`, `CLORTHO_CLOSED`.
    */
@@ -217,9 +217,10 @@ export class Store {
     const { signal, onProgress } = options;
     const follower =
       options.follow === true ? new RangeFollower(parts.readerContext, keeper, range) : undefined;
-    const result = await parts.untilClosed(signal, (either) =>
-      abortable(warmRange(parts.readerContext, range, { signal: either, onProgress }), either),
-    );
+    const result = await parts.untilClosed(signal, (either) => {
+      const warm = () => warmRange(parts.readerContext, range, { signal: either, onProgress });
+      return abortable(parts.warmings.run(warm, either), either);
+    });
     if (follower !== undefined) parts.inBackground(signal, (either) => follower.run(either));
     return result;
   }

@@ -390,6 +390,14 @@ describe('the event loop turns beside', () => {
     await store.close();
   });
 
+  it('many calls of `warm` that find everything in memory', async () => {
+    await using store = await newStore(hastyClock());
+    const counter = countTurns();
+    const endedIn = await Promise.all(many.map((prefix) => store.warm({ prefix }).then(() => counter.turns)));
+    counter.stop();
+    expect(new Set(endedIn).size).toBeGreaterThan(many.length / 8);
+  });
+
   it('a scan for one row behind many that were deleted', async () => {
     const store = await newStore();
     await store.write(

@@ -1,4 +1,5 @@
 /** `warm`: what it brings near, that reads then ask for nothing, and that it pushes nothing out. */
+import { systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
@@ -378,6 +379,36 @@ it('calls at the same time fetch what one does', async () => {
   await using store = await open('memory:', { ...quiet, ...scene });
   const gets = await getsOf(scene, () => alone.warm());
   expect(await getsOf(scene, () => Promise.all([store.warm(), store.warm(), store.warm()]))).toBe(gets);
+});
+
+it.each([40, 400])('%i calls that wait for the same files leave none out for want of room', async (calls) => {
+  const scene = await newScene();
+  await using store = await open('memory:', { ...quiet, ...scene, tableBytes: MIB / 4 });
+  const rangeOf = (call: number) => ({
+    gte: keyOf((call * ROWS) / calls),
+    lt: keyOf(((call + 1) * ROWS) / calls),
+  });
+  const results = await Promise.all(Array.from({ length: calls }, (_, call) => store.warm(rangeOf(call))));
+  expect(results.filter(({ missingBytes }) => missingBytes > 0)).toEqual([]);
+  expect(await getsOf(scene, () => rowsOf(store.scan()))).toBe(0);
+});
+
+it('a call beyond 64 waits for its place, and can be given up meanwhile', async () => {
+  const scene = await newScene();
+  const gate = newGate();
+  const objects = hookedObjects(scene.objects, (call, key) =>
+    call === 'get' && key.startsWith('sst/') ? gate.wait() : undefined,
+  );
+  await using store = await open('memory:', { ...quiet, ...scene, objects });
+  const first = Array.from({ length: 64 }, () => store.warm());
+  const stop = new AbortController();
+  const givenUp = codeOf(() => store.warm({ prefix: 'nothing', signal: stop.signal }));
+  const last = store.warm({ prefix: 'nothing' });
+  await systemClock.sleep(50);
+  stop.abort();
+  expect(await givenUp).toBe('CLORTHO_ABORTED');
+  gate.open();
+  await Promise.all([...first, last]);
 });
 
 it('a call does not wait for one that loads other keys of its file', async () => {

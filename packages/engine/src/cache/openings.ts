@@ -35,8 +35,8 @@ const REOPENINGS_MAX = 8;
 /** See the module. */
 export class Openings {
   readonly #parts: TableParts;
-  /** The ids of the files that are being opened, and what they will weigh. */
-  readonly #opening = new Set<string>();
+  /** How many wait for each file that is being opened, by its id, and what those files will weigh. */
+  readonly #opening = new Map<string, number>();
   #openingBytes = 0;
   /** Those that were begun ahead, which nobody waits for once a read has given up. */
   readonly #ahead = new Map<string, AbortController>();
@@ -54,12 +54,12 @@ export class Openings {
   hasRoomFor(file: FileEntry): boolean {
     const { openFiles, tableBytes } = this.#parts;
     if (openFiles.find(file)?.sst() !== undefined) return true;
-    return openFiles.stats.bytes + this.#openingBytes + tailWeightOf(file) <= tableBytes;
+    return openFiles.stats.bytes + this.#openingBytesWith(file) <= tableBytes;
   }
 
   /** Makes that room at the cost of files on probation, such as were written and never read. Tells whether there is. */
   shedFor(file: FileEntry): boolean {
-    const weight = Math.ceil(this.#openingBytes + tailWeightOf(file));
+    const weight = Math.ceil(this.#openingBytesWith(file));
     return this.hasRoomFor(file) || this.#parts.openFiles.cache.shed(weight);
   }
 
@@ -135,8 +135,8 @@ export class Openings {
         : OpenFile.ofTail(await readers.ofTail(file, number, until));
     const load = (wanted: AbortSignal | undefined): Promise<OpenFile> =>
       closing === undefined ? read(wanted) : withEither(closing, wanted, read);
-    this.#opening.add(file.id);
-    this.#openingBytes += tailWeightOf(file);
+    this.#openingBytes = this.#openingBytesWith(file);
+    this.#opening.set(file.id, (this.#opening.get(file.id) ?? 0) + 1);
     try {
       if (this.#givenUp.has(file.id)) this.#insist(number, load);
       const opened = await openFiles.cache.load(number, load, signal);
@@ -152,9 +152,21 @@ export class Openings {
         ? closedError()
         : error;
     } finally {
-      this.#opening.delete(file.id);
-      this.#openingBytes -= tailWeightOf(file);
+      this.#leave(file);
     }
+  }
+
+  #leave(file: FileEntry): void {
+    const others = (this.#opening.get(file.id) as number) - 1;
+    this.#opening.set(file.id, others);
+    if (others > 0) return;
+    this.#opening.delete(file.id);
+    this.#openingBytes -= tailWeightOf(file);
+  }
+
+  /** A file counts once, however many wait for it. */
+  #openingBytesWith(file: FileEntry): number {
+    return this.#openingBytes + (this.#opening.has(file.id) ? 0 : tailWeightOf(file));
   }
 
   /** Waits for a file in place of those who may give up; they are told what is wrong with it. */
@@ -205,6 +217,6 @@ export class Openings {
   /** Tells whether the others that are opened ahead with it would leave a file in a full cache. */
   #lastsOnProbation(file: FileEntry): boolean {
     // As many may have come and not have been asked for yet.
-    return 2 * (this.#openingBytes + tailWeightOf(file)) <= PROBATION_FRACTION * this.#parts.tableBytes;
+    return 2 * this.#openingBytesWith(file) <= PROBATION_FRACTION * this.#parts.tableBytes;
   }
 }

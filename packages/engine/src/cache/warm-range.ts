@@ -62,6 +62,8 @@ export async function warmRange(
   options: Pick<WarmOptions, 'signal' | 'onProgress'>,
 ): Promise<WarmResult> {
   const { tables, turns } = context;
+  const turn = turns.queueScan();
+  if (turn !== undefined) await abortable(turn, options.signal);
   if (turns.refreshed !== undefined) await abortable(turns.refreshed, options.signal);
   if (tables.files.diskRoom > 0) {
     const result = await warmFiles(context, toDisk(tables, options.signal), range, options);
