@@ -209,7 +209,7 @@ function takeSequences(from: usize, end: usize, start: usize, to: usize, toEnd: 
     }
     count += MATCH_BYTES_MIN;
     if (count > toEnd - to) return false;
-    repeat(to, distance, to + count);
+    inline.always(repeat(to, distance, to + count));
     to += count;
   }
   return to == toEnd;
