@@ -54,6 +54,12 @@ export class Draw {
     return Array.from({ length: count }, (_, at) => `${folderOf(at)}${randomBelow(this.#random, 1e9)}`);
   }
 
+  /** Returns about so many MiB of JSON. */
+  text(mib: number): Uint8Array {
+    const record = (): string => `{"id":${randomBelow(this.#random, 1e9)},"state":"shipped"}`;
+    return Buffer.from(Array.from({ length: (mib * LARGE_BYTES) / 35 }, record).join());
+  }
+
   /** Returns puts of keys with a MiB of noise each. */
   largePuts(keys: readonly Uint8Array[]): Operation[] {
     const value = new Uint8Array(
@@ -97,6 +103,8 @@ export const CALLS: readonly Call[] = [
     },
   },
   writing('a batch of 50 values of a MiB', (draw) => draw.largePuts(draw.keys(50))),
+  writing('a value of 4 MiB of JSON', (draw) => [{ type: 'put', key: 'large', value: draw.text(4) }]),
+  writing('… by deflate', (draw) => [{ type: 'put', family: 'dense', key: 'large', value: draw.text(4) }]),
   writing('20,000 appends to one key', () =>
     Array.from({ length: 20_000 }, (_, at) => ({
       type: 'merge',
@@ -109,6 +117,15 @@ export const CALLS: readonly Call[] = [
     draw.keys(5000).map((start) => ({ type: 'deleteRange', start, end: Uint8Array.of(...start, 0) })),
   ),
   { name: 'warm', rows: 'in files', prepare: (store) => () => store.warm() },
+  {
+    name: 'warm of 16 ranges, at once',
+    rows: 'in files',
+    prepare(store, draw) {
+      const bounds = draw.keys(15).sort(Buffer.compare);
+      const ranges = [undefined, ...bounds].map((gte, at) => ({ gte, lt: bounds[at] }));
+      return () => Promise.all(ranges.map((range) => store.warm(range)));
+    },
+  },
   { name: 'verify', rows: 'in files', prepare: (store) => () => store.verify() },
 ];
 

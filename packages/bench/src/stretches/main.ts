@@ -71,7 +71,10 @@ async function roundOf(call: Call, draw: Draw, count: number): Promise<Round> {
 }
 
 async function storeWith(url: string, rows: Rows, draw: Draw, count: number): Promise<Store> {
-  const options = { compaction: 'manual', families: { lists: { merge: 'append' } } } as const;
+  const options = {
+    compaction: 'manual',
+    families: { lists: { merge: 'append' }, dense: { codec: 'deflate' } },
+  } as const;
   const store = await open(url, options);
   for (let batch = 0; rows !== 'none' && batch < BATCHES; batch += 1) {
     const keys = Array.from({ length: Math.ceil(count / BATCHES) }, (_, at) => keyOf(at * BATCHES + batch));
