@@ -6,25 +6,25 @@ pmOnFail: ignore
 
 # Every external version is pinned here, once.
 catalog:
-  "@aws-sdk/client-dynamodb": 3.1164.0
-  "@aws-sdk/client-s3": 3.1169.0
-  "@aws-sdk/credential-provider-node": 3.972.97
+  "@aws-sdk/client-dynamodb": 3.1200.0
+  "@aws-sdk/client-s3": 3.1203.0
+  "@aws-sdk/credential-provider-node": 3.973.7
   asciichart: 1.5.25
   bloom-filters: 3.0.4
   classic-level: 3.0.0
   cli-progress: 3.12.0
   cli-table3: 0.6.5
-  commander: 14.0.3
-  csv-parse: 7.0.1
-  fast-check: 4.10.2
-  hyparquet: 1.31.5
-  hyparquet-compressors: 1.1.2
-  lmdb: 3.5.9
+  commander: 15.1.0
+  csv-parse: 7.0.3
+  fast-check: 5.0.1
+  hyparquet: 1.35.6
+  hyparquet-compressors: 1.1.6
+  lmdb: 3.5.12
   lz4-napi: 2.10.0
-  msgpackr: 2.1.3
-  piscina: 5.3.2
-  vega-datasets: 3.2.1
-  vitest: 4.1.12
+  msgpackr: 2.1.6
+  piscina: 5.4.0
+  vega-datasets: 3.3.1
+  vitest: 5.1.2
 
 # Their prebuilt binaries load without a build step.
 allowBuilds:
@@ -32,3 +32,6 @@ allowBuilds:
   esbuild: false
   lmdb: false
   msgpackr-extract: false
+
+minimumReleaseAgeExclude:
+  - "@aws-sdk/client-s3@3.1203.0"

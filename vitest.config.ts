@@ -36,7 +36,5 @@ export default defineConfig({
     // By default one core stays idle, which is half of a small machine. And a third of the time, tests only wait.
     maxWorkers: Math.ceil(availableParallelism() * 1.5),
     sequence: { sequencer: LongestFirst },
-    // The SDK announces on every start on Node 20 that it will leave it some day.
-    env: { AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true' },
   },
 });

@@ -12,6 +12,5 @@ export default defineConfig({
     pool: 'forks',
     // The servers share the machine: one file at a time keeps their latencies, and so the time-outs, honest.
     fileParallelism: false,
-    env: { AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true' },
   },
 });

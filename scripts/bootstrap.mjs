@@ -13,17 +13,15 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const NODE_MIN = [20, 19];
+const NODE_MIN = 26;
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
 const INSIDE = 'CLORTHO_BOOTSTRAP';
 
 const [goal, ...rest] = process.argv.slice(2);
 if (!['demo', 'check', 'build'].includes(goal))
   fail('usage: node scripts/bootstrap.mjs demo|check|build [arguments]');
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < NODE_MIN[0] || (major === NODE_MIN[0] && minor < NODE_MIN[1])) {
-  fail(`node ${process.versions.node} is too old: ${NODE_MIN.join('.')} or later is needed`);
-}
+if (Number.parseInt(process.versions.node, 10) < NODE_MIN)
+  fail(`node ${process.versions.node} is too old: ${NODE_MIN} or later is needed`);
 
 if (process.env[INSIDE] === undefined) {
   const { packageManager } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));

@@ -7,11 +7,10 @@
  * that is not built, and a cruise without a single import between packages. Both are refused.
  */
 import { existsSync, readdirSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join, resolve } from 'node:path';
 import config from '../.dependency-cruiser.mjs';
 
-const HOUSE = join(dirname(fileURLToPath(import.meta.url)), '..');
+const HOUSE = join(import.meta.dirname, '..');
 
 process.chdir(resolve(process.argv[2] ?? HOUSE));
 

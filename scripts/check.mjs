@@ -12,11 +12,10 @@
  */
 import { spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { readReport } from './report.mjs';
 
-process.chdir(join(dirname(fileURLToPath(import.meta.url)), '..'));
+process.chdir(join(import.meta.dirname, '..'));
 
 const UNIT_REPORT = join('.run', 'unit.json');
 /** Most steps keep one core busy; a machine with more of them has them for the workers of the unit step. */

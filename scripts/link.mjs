@@ -3,8 +3,7 @@
  * 400 of them the engine took four times as long to import, and the thread that merges three times (decision 56).
  *
  *     src/NAME.ts           where `exports` names it ─┐
- *     src/…/NAME-worker.ts  where a thread begins ────┼──▶ dist/linked/NAME.js, and shared-*.js for what several of them need
- *     src/…/NAME.cts        by itself ────────────────────▶ dist/linked/NAME.cjs
+ *     src/…/NAME-worker.ts  where a thread begins ────┴──▶ dist/linked/NAME.js, and shared-*.js for what several of them need
  *
  * Invariants:
  * - Only types and comments are left out. Other packages are imported, never copied: there is one of each in a thread.
@@ -13,26 +12,40 @@
  *
  *     node scripts/link.mjs [name …]          default: every library that was compiled
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { isAbsolute, join } from 'node:path';
 import { build } from 'rolldown';
 
-const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
+const ROOT = join(import.meta.dirname, '..');
 const PACKAGES = join(ROOT, 'packages');
 const LINKED = /^\.\/dist\/linked\/(.+)\.js$/;
-/** What stands in for syntax that is newer than the target: the linker has it, users do not. */
-const HELPERS = '@oxc-project/runtime/';
 
 const OPTIONS = {
   cwd: ROOT,
   platform: 'neutral',
-  transform: { target: readJson(join(ROOT, 'tsconfig.base.json')).compilerOptions.target },
+  external: (id) => !id.startsWith('.') && !isAbsolute(id),
   treeshake: false,
   optimization: { inlineConst: false },
   write: false,
   // What it warns of, such as a name that nobody exports, would show only when the code runs.
   onLog: (level, log, handle) => handle(level === 'warn' ? 'error' : level, log),
+};
+const OUTPUT = {
+  format: 'esm',
+  chunkFileNames: 'shared-[name].js',
+  sourcemap: true,
+  sourcemapExcludeSources: true,
+  comments: false,
+  minify: false,
 };
 
 const wanted = process.argv.slice(2);
@@ -44,28 +57,14 @@ async function link(folder) {
   const exported = Object.values(exports).flatMap((target) => LINKED.exec(target.default)?.[1] ?? []);
   if (exported.length === 0) return;
   const source = join(folder, 'src');
-  const ending = (end) =>
-    readdirSync(source, { recursive: true })
-      .filter((file) => file.endsWith(end))
-      .map((file) => join(source, file));
+  const workers = globSync('**/*-worker.ts', { cwd: source }).sort();
   const dir = join(folder, 'dist', 'linked');
-  const output = { dir, sourcemap: true, sourcemapExcludeSources: true, comments: false, minify: false };
-  const modules = {
-    input: [...exported.map((name) => join(source, `${name}.ts`)), ...ending('-worker.ts')],
-    external: (id) => !id.startsWith('.') && !isAbsolute(id) && !id.startsWith(HELPERS),
-    output: { ...output, format: 'esm', chunkFileNames: 'shared-[name].js' },
-  };
-  const paths = (id) => `./${basename(id, '.ts')}.js`;
-  const scripts = ending('.cts').map((input) => ({
-    input,
-    external: (id) => id !== input,
-    output: { ...output, format: 'cjs', entryFileNames: '[name].cjs', paths },
-  }));
-  const built = await Promise.all([modules, ...scripts].map((own) => build({ ...OPTIONS, ...own })));
-  replaceAll(
-    dir,
-    built.flatMap((one) => one.output),
-  );
+  const { output } = await build({
+    ...OPTIONS,
+    input: [...exported.map((name) => `${name}.ts`), ...workers].map((file) => join(source, file)),
+    output: { ...OUTPUT, dir },
+  });
+  replaceAll(dir, output);
 }
 
 /** Makes `files` all that is in `dir`. */

@@ -24,8 +24,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { problemKindInfo } from '@arethetypeswrong/core/problems';
@@ -67,7 +66,7 @@ if (jobs === 0 || threads !== 2) throw new Error(JSON.stringify({ jobs, threads 
 const RESOLUTIONS_IGNORED = ['node10', 'node16-cjs'];
 const SHIPPED = /^package\/(?:dist\/|src\/|package\.json$|README\.md$|FORMAT\.md$|LICENSE$)/;
 
-process.chdir(join(dirname(fileURLToPath(import.meta.url)), '..'));
+process.chdir(join(import.meta.dirname, '..'));
 
 const packages = new Map();
 for (const name of readdirSync('packages')) {
@@ -188,7 +187,6 @@ async function run(cwd, file) {
   const { stdout } = await execute(process.execPath, [file], {
     cwd,
     timeout: EXAMPLE_MS_MAX,
-    env: { ...process.env, AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true' },
   });
   return stdout.trim();
 }

@@ -7,9 +7,9 @@
  * no clock of their own, no `instanceof` of what other realms have, constant texts in `invariant`, error messages in lower case. Tests: none switched off.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { join, relative, resolve } from 'node:path';
+import * as ts from 'typescript/ast';
+import { API } from 'typescript/sync';
 
 const KEBAB = /^[a-z0-9]+(?:-[a-z0-9]+)*$/;
 const EMPTY_NAMES = new Set([
@@ -37,14 +37,16 @@ const OF_ANY_REALM = new Map([
 const SWITCHES = new Set(['skip', 'only', 'todo', 'fails']);
 const RUNNERS = new Set(['test', 'it', 'describe', 'suite']);
 
-process.chdir(resolve(process.argv[2] ?? join(dirname(fileURLToPath(import.meta.url)), '..')));
+process.chdir(resolve(process.argv[2] ?? join(import.meta.dirname, '..')));
 
+const compiler = new API({});
 let files = 0;
 let faults = 0;
 for (const name of readdirSync('packages')) {
   for (const path of sourcesIn(join('packages', name, 'src'))) check(path, checkSource);
   for (const path of sourcesIn(join('packages', name, 'test'))) check(path, checkTest);
 }
+compiler.close();
 console.log(`${files} files, ${faults} faults`);
 process.exitCode = faults === 0 ? 0 : 1;
 
@@ -59,7 +61,8 @@ function sourcesIn(folder) {
 function check(path, rules) {
   files += 1;
   const text = readFileSync(path, 'utf8');
-  const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
+  using parsed = compiler.createSourceFile(path, text);
+  const file = parsed.sourceFile;
   const report = (position, problem) => {
     faults += 1;
     console.error(`${path}:${file.getLineAndCharacterOfPosition(position).line + 1}: ${problem}`);
@@ -67,7 +70,7 @@ function check(path, rules) {
   checkName(path, report);
   const unfinished = UNFINISHED.exec(text);
   if (unfinished !== null) report(unfinished.index, `finish what is marked ${unfinished[0]}`);
-  rules(file, report);
+  rules(file, report, path);
 }
 
 function checkName(path, report) {
@@ -79,7 +82,7 @@ function checkName(path, report) {
   }
 }
 
-function checkSource(file, report) {
+function checkSource(file, report, path) {
   const first = ts.getLeadingCommentRanges(file.text, ts.getShebang(file.text)?.length ?? 0)?.[0];
   const hasHeader = first !== undefined && file.text.startsWith('/**', first.pos);
   if (!hasHeader) report(0, 'begin with a /** header */ that says what the module is for');
@@ -87,8 +90,8 @@ function checkSource(file, report) {
     checkExport(statement, index === 0 && hasHeader, report);
   });
   visit(file, (node) => {
-    if (!MAY_READ_TIME.test(file.fileName)) checkTime(node, report);
-    if (!MAY_ASSUME_REALM.test(file.fileName)) checkRealm(node, report);
+    if (!MAY_READ_TIME.test(path)) checkTime(node, report);
+    if (!MAY_ASSUME_REALM.test(path)) checkRealm(node, report);
     checkCall(node, report);
   });
 }
@@ -144,7 +147,7 @@ function checkCall(node, report) {
   if (ts.isNewExpression(node) && node.expression.getText() === 'ClorthoError') {
     const message = node.arguments?.[1];
     const start = message !== undefined && ts.isTemplateExpression(message) ? message.head : message;
-    const isLiteral = start !== undefined && (ts.isStringLiteralLike(start) || ts.isTemplateHead(start));
+    const isLiteral = start !== undefined && (ts.isStringLiteralLikeNode(start) || ts.isTemplateHead(start));
     if (isLiteral && CAPITALIZED.test(start.text))
       report(start.getStart(), 'begin an error message in lower case');
   }
@@ -160,5 +163,5 @@ function checkTest(file, report) {
 
 function visit(node, visitor) {
   visitor(node);
-  ts.forEachChild(node, (child) => visit(child, visitor));
+  node.forEachChild((child) => visit(child, visitor));
 }

@@ -10,10 +10,9 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 
-const FOLDER = join(dirname(fileURLToPath(import.meta.url)), '..', 'packages', 'sst');
+const FOLDER = join(import.meta.dirname, '..', 'packages', 'sst');
 const ASSEMBLY = join(FOLDER, 'assembly');
 const TARGET = join(FOLDER, 'src', 'assembly', 'module.ts');
 

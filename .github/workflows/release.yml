@@ -19,9 +19,9 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: "24"
+          node-version: "26"
       - run: npm test
-      - run: npm install --global pnpm@12.21.0 npm@11
+      - run: npm install --global pnpm@12.31.0
       # Opens or updates the pull request that raises the versions; once that is merged, publishes them.
       - uses: changesets/action@v1
         with:

@@ -3,10 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
-const SCRIPT = join(dirname(fileURLToPath(import.meta.url)), '..', 'boundaries.mjs');
+const SCRIPT = join(import.meta.dirname, '..', 'boundaries.mjs');
 const NAMES = ['base', 'sst', 'object-store', 'manifest', 'engine', 'testkit'];
 const ALLOWED = {
   'sst/src/index.ts': `import '@clortho/base';`,

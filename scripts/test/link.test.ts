@@ -1,10 +1,10 @@
 /** What is linked of a library is that library: all of it, once, and nothing else. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 
-const PACKAGES = join(dirname(fileURLToPath(import.meta.url)), '..', '..', 'packages');
+const PACKAGES = join(import.meta.dirname, '..', '..', 'packages');
 /** Their commands are loaded one by one, when they are asked for. */
 const PROGRAMS = ['bench', 'cli'];
 

@@ -1,5 +1,5 @@
 /** A property that outlasts its test says what it has found, and how to find it again. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 const never = (): Promise<boolean> => new Promise(() => undefined);
@@ -8,12 +8,12 @@ const options = { timeout: 12_000 };
 
 test('one that is still shrinking tells its counterexample', options, async () => {
   let runs = 0;
-  const property = fc.asyncProperty(fc.nat(), async () => (runs++ === 0 ? false : never()));
+  const property = fc.property(fc.nat(), async () => (runs++ === 0 ? false : never()));
   await expect(fc.assert(property, { examples: [[77]] })).rejects.toThrow(/seed: .*Counterexample: \[77\]/s);
 });
 
 test('one that has found nothing by then fails all the same', options, async () => {
   let runs = 0;
-  const property = fc.asyncProperty(fc.nat(), async () => runs++ < 3 || never());
+  const property = fc.property(fc.nat(), async () => runs++ < 3 || never());
   await expect(fc.assert(property)).rejects.toThrow(/interrupted after \d tests\n\{ seed: /);
 });

@@ -6,7 +6,7 @@
  *
  * Invariant: a property that was ended fails, whether it had found something or not.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach } from 'vitest';
 
 /** For the case that is under way, which cannot be interrupted unless it waits. A test that has no more than this is left alone. */
@@ -32,7 +32,7 @@ beforeEach(({ task }) => {
 
 function install(): End {
   const end: End = {};
-  fc.installGlobalPlugin((...given) =>
+  fc.installGlobalPlugin((...given: Parameters<fc.Plugin<unknown>>) =>
     end.atMs === undefined
       ? {}
       : fc.interruptAfterTimeLimit(Math.max(0, end.atMs - now()), { failOnInterrupt: true })(...given),

@@ -1,8 +1,8 @@
 /** Generators draw what they say. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-test('arrays come near their greatest length', () => {
-  const arrays = fc.sample(fc.array(fc.nat(), { maxLength: 120 }), { numRuns: 200, seed: 1 });
+test('arrays come near their greatest length', async () => {
+  const arrays = await fc.sample(fc.array(fc.nat(), { maxLength: 120 }), { numRuns: 200, seed: 1 });
   expect(Math.max(...arrays.map(({ length }) => length))).toBeGreaterThan(100);
 });

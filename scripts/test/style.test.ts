@@ -3,10 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
-const SCRIPT = join(dirname(fileURLToPath(import.meta.url)), '..', 'style.mjs');
+const SCRIPT = join(import.meta.dirname, '..', 'style.mjs');
 // Written in two halves, so that this file itself has no such mark.
 const UNFINISHED = ['TO', 'DO'].join('');
 const HEADER = '/** A module. */\n';

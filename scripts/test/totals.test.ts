@@ -2,11 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
-const SCRIPT = join(dirname(fileURLToPath(import.meta.url)), '..', 'totals.mjs');
+const SCRIPT = join(import.meta.dirname, '..', 'totals.mjs');
 
 let folder = '';
 

@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { budget } from '../src/index.ts';
 
@@ -7,7 +7,7 @@ describe('a budget', () => {
   it('gives in order of arrival, and never more than it has', async () => {
     const amounts = fc.array(fc.integer({ min: 1, max: 14 }), { maxLength: 20 });
     await fc.assert(
-      fc.asyncProperty(amounts, fc.func(fc.nat(3)), async (takes, turnsOf) => {
+      fc.property(amounts, fc.func(fc.nat(3)), async (takes, turnsOf) => {
         const shared = budget(10);
         const entered: number[] = [];
         let used = 0;
@@ -68,7 +68,7 @@ describe('a budget', () => {
 
 it('a budget keeps the order of those who stay, whoever leaves from wherever', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.option(fc.nat(20)), { maxLength: 40 }), async (calls) => {
+    fc.property(fc.array(fc.option(fc.nat(20)), { maxLength: 40 }), async (calls) => {
       const one = budget(1);
       await one.take(1);
       const leaving: AbortController[] = [];

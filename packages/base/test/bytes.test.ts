@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   compareBytes,
@@ -21,8 +21,8 @@ const bytes = fc
   .map((list) => Uint8Array.from(list));
 
 describe('order', () => {
-  test('agrees with Buffer.compare', () => {
-    fc.assert(
+  test('agrees with Buffer.compare', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (left, right) => {
         expect(Math.sign(compareBytes(left, right))).toBe(Buffer.compare(left, right));
         expect(equalBytes(left, right)).toBe(Buffer.compare(left, right) === 0);
@@ -36,8 +36,8 @@ describe('order', () => {
     expect(compareBytes(EMPTY_BYTES, EMPTY_BYTES)).toBe(0);
   });
 
-  test('of slices in place is the order of the slices', () => {
-    fc.assert(
+  test('of slices in place is the order of the slices', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, bytes, bytes, (before, left, right, after) => {
         const padded = concatBytes([before, left, after]);
         const other = concatBytes([after, right, before]);
@@ -57,8 +57,8 @@ describe('order', () => {
 });
 
 describe('prefixes', () => {
-  test('the shared prefix is shared, and is the longest', () => {
-    fc.assert(
+  test('the shared prefix is shared, and is the longest', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (left, right) => {
         const length = sharedPrefixLength(left, right);
         expect(left.subarray(0, length)).toEqual(right.subarray(0, length));
@@ -67,8 +67,8 @@ describe('prefixes', () => {
     );
   });
 
-  test('bytes start with a prefix when the shared prefix is all of it', () => {
-    fc.assert(
+  test('bytes start with a prefix when the shared prefix is all of it', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (whole, prefix) => {
         expect(startsWith(whole, prefix)).toBe(sharedPrefixLength(whole, prefix) === prefix.length);
         expect(startsWith(concatBytes([prefix, whole]), prefix)).toBe(true);
@@ -76,8 +76,8 @@ describe('prefixes', () => {
     );
   });
 
-  test('[prefix, successor) holds exactly the strings with the prefix', () => {
-    fc.assert(
+  test('[prefix, successor) holds exactly the strings with the prefix', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (prefix, key) => {
         const end = prefixSuccessor(prefix);
         const isInside = compareBytes(key, prefix) >= 0 && (end === undefined || compareBytes(key, end) < 0);
@@ -103,8 +103,8 @@ describe('prefixes', () => {
     expect(prefix).toEqual(Uint8Array.of(1, 2));
   });
 
-  test('nothing lies between a key and its successor', () => {
-    fc.assert(
+  test('nothing lies between a key and its successor', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (key, other) => {
         const successor = keySuccessor(key);
         expect(compareBytes(key, successor)).toBeLessThan(0);
@@ -115,8 +115,8 @@ describe('prefixes', () => {
 });
 
 describe('text', () => {
-  test('round-trips through UTF-8, a byte order mark included', () => {
-    fc.assert(
+  test('round-trips through UTF-8, a byte order mark included', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(decodeUtf8(encodeUtf8(text))).toBe(text);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checksum, EMPTY_BYTES, encodeUtf8 } from '../src/index.ts';
 
@@ -16,8 +16,8 @@ test('the checksum of 32 zero bytes and of 32 bytes 0xff', () => {
   expect(checksum(new Uint8Array(32).fill(0xff))).toBe(0xff6cab0b);
 });
 
-test('it continues from a seed', () => {
-  fc.assert(
+test('it continues from a seed', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.nat(), (whole, place) => {
       const cut = whole.length === 0 ? 0 : place % whole.length;
       expect(checksum(whole.subarray(cut), checksum(whole.subarray(0, cut)))).toBe(checksum(whole));
@@ -30,8 +30,8 @@ test('no bytes leave the seed as it is, even if they have no address', () => {
   expect(checksum(new Uint8Array(new ArrayBuffer(0)), 7)).toBe(7);
 });
 
-test('every single flipped bit changes it', () => {
-  fc.assert(
+test('every single flipped bit changes it', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 64 }), fc.nat(), (bytes, place) => {
       const before = checksum(bytes);
       const bit = place % (bytes.length * 8);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   concatBytes,
@@ -29,8 +29,8 @@ test.each([
   expect(hash(encodeUtf8(text))).toEqual([low, high]);
 });
 
-test('a slice hashes like a copy of it', () => {
-  fc.assert(
+test('a slice hashes like a copy of it', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.uint8Array(), fc.uint8Array(), (before, bytes, after) => {
       const out: Hash64 = { low: 0, high: 0 };
       hashBytes(concatBytes([before, bytes, after]), before.length, before.length + bytes.length, out);
@@ -56,8 +56,8 @@ test.each([23, 24, 25, 26, 27, 301, 4096, 4097])(
   },
 );
 
-test('both halves are unsigned 32-bit integers', () => {
-  fc.assert(
+test('both halves are unsigned 32-bit integers', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       for (const half of hash(bytes)) expect(half).toBe(half >>> 0);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type Clock,
@@ -23,9 +23,9 @@ const WALL_MS_MAX = Math.floor(Number.MAX_SAFE_INTEGER / 1000);
 /** The last id there is. */
 const ID_MAX = `7${'Z'.repeat(ID_LENGTH - 1)}`;
 
-test('the ids of one source strictly increase while the clock jumps about', () => {
+test('the ids of one source strictly increase while the clock jumps about', async () => {
   const timesMs = fc.array(fc.integer({ min: 0, max: WALL_MS_MAX }), { minLength: 2, maxLength: 50 });
-  fc.assert(
+  await fc.assert(
     fc.property(timesMs, fc.integer(), (times, seed) => {
       const time = { ms: 0 };
       const ids = idSource(wallClock(time), seededRandom(seed));
@@ -40,8 +40,8 @@ test('the ids of one source strictly increase while the clock jumps about', () =
   );
 });
 
-test('an id is above the floor, however far ahead the floor is', () => {
-  fc.assert(
+test('an id is above the floor, however far ahead the floor is', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: WALL_MS_MAX }),
       fc.integer({ min: 0, max: WALL_MS_MAX }),
@@ -56,8 +56,8 @@ test('an id is above the floor, however far ahead the floor is', () => {
   );
 });
 
-test('a fresh id lies in its millisecond', () => {
-  fc.assert(
+test('a fresh id lies in its millisecond', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: WALL_MS_MAX }), (nowMs) => {
       const id = idSource(wallClock({ ms: nowMs }), systemRandom).mint();
       expect(id >= idAtTime(nowMs)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   compareBytes,
@@ -41,8 +41,8 @@ function isMeant({ gte, gt, lte, lt, prefix }: KeyBounds, key: Uint8Array): bool
 }
 
 describe('intervalOf', () => {
-  it('holds the keys that the bounds mean, alone and intersected', () => {
-    fc.assert(
+  it('holds the keys that the bounds mean, alone and intersected', async () => {
+    await fc.assert(
       fc.property(ranges, ranges, fc.array(key, { maxLength: 20 }), (left, right, keys) => {
         const both = intersectIntervals(intervalOf(left), intervalOf(right));
         for (const key of keys) {

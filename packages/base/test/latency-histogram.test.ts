@@ -1,5 +1,5 @@
 /** Quantiles of durations from buckets of fixed memory. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LatencyHistogram } from '../src/latency-histogram.ts';
 
@@ -17,8 +17,8 @@ describe('a histogram of latencies', () => {
     expect(new LatencyHistogram().summary()).toEqual({ count: 0, p50Ms: 0, p99Ms: 0, maxMs: 0 });
   });
 
-  it('agrees with sorting up to its two digits, for any durations from 100 nanoseconds to hours', () => {
-    fc.assert(
+  it('agrees with sorting up to its two digits, for any durations from 100 nanoseconds to hours', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.double({ min: 0.0001, max: 1e7, noNaN: true }), { minLength: 1, maxLength: 200 }),
         fc.double({ min: 0, max: 1, noNaN: true }),

@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { limiter } from '../src/index.ts';
 
@@ -14,7 +14,7 @@ function gate(): { readonly promise: Promise<void>; readonly open: () => void } 
 
 test('tasks start in order of arrival, and never more than there are places', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 4 }),
       fc.array(fc.nat(3), { maxLength: 20 }),
       async (limit, turns) => {

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CopyPool, pooledCopy } from '../src/pooled-copy.ts';
 
 describe('a pooled copy', () => {
-  it('is equal to its source and keeps its bytes whatever happens to source and other copies', () => {
-    fc.assert(
+  it('is equal to its source and keeps its bytes whatever happens to source and other copies', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(2000), fc.nat(255)), { maxLength: 60 }), (sizes) => {
         const made = sizes.map(([length, byte]) => {
           const source = new Uint8Array(length + 2).fill(byte);

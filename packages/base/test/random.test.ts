@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Random, randomBelow, randomFraction, seededRandom, systemRandom } from '../src/index.ts';
 
@@ -15,8 +15,8 @@ test('the sequence of a seed is pinned', () => {
   expect(draw(seededRandom(42), 4)).toEqual([0x0ae688fd, 0xb354e879, 0xe10726b8, 0x5a80e9b2]);
 });
 
-test('equal seeds give equal sequences, other seeds others', () => {
-  fc.assert(
+test('equal seeds give equal sequences, other seeds others', async () => {
+  await fc.assert(
     fc.property(fc.integer(), fc.integer(), (left, right) => {
       const isEqual = draw(seededRandom(left), 8).join() === draw(seededRandom(right), 8).join();
       expect(isEqual).toBe(left === right);
@@ -51,8 +51,8 @@ test('a fraction is in [0, 1)', () => {
   expect(randomFraction(constant(0xffff_ffff))).toBeLessThan(1);
 });
 
-test('an integer below a bound is in [0, bound), its ends included', () => {
-  fc.assert(
+test('an integer below a bound is in [0, bound), its ends included', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 2 ** 32 }),
       fc.integer({ min: 0, max: 2 ** 32 - 1 }),

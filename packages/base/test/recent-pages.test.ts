@@ -1,5 +1,5 @@
 /** Which reads are made on the caller's thread: only of what was read lately, and seldom where the disk is asked all the same. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type PagedFile, RecentPages } from '../src/recent-pages.ts';
 import { manualClock } from './manual-clock.ts';
@@ -21,7 +21,7 @@ function newScene() {
 }
 
 describe('a range is at hand', () => {
-  it('only if each of its pages was read, of that file', () => {
+  it('only if each of its pages was read, of that file', async () => {
     // Pages that are 4 GiB apart share a slot.
     const position = fc.tuple(fc.nat(2), fc.nat(20 * PAGE)).map(([far, near]) => far * 2 ** 32 + near);
     const range = fc.tuple(fc.integer({ min: 2, max: 4 }), position, fc.integer({ min: 1, max: 5 * PAGE }));
@@ -29,7 +29,7 @@ describe('a range is at hand', () => {
       const [first, end] = [Math.floor(start / PAGE), Math.ceil((start + length) / PAGE)];
       return Array.from({ length: end - first }, (_, at) => `${id}:${first + at}`);
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(range), fc.array(range), (noted, asked) => {
         const { pages } = newScene();
         for (const [id, start, length] of noted) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   ClorthoError,
@@ -61,7 +61,7 @@ test('waits double up to the longest one', async () => {
 
 test('waits are drawn from zero to the ceiling', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.integer(), async (seed) => {
+    fc.property(fc.integer(), async (seed) => {
       const { sleeps } = await run(POLICY, seededRandom(seed), async (number) => {
         throw busy(number);
       });

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Slabs } from '../src/slabs.ts';
 
-it('pieces of slabs are aligned zeros, and no byte is in two', () => {
-  fc.assert(
+it('pieces of slabs are aligned zeros, and no byte is in two', async () => {
+  await fc.assert(
     fc.property(fc.nat(100), fc.array(fc.nat()), (slabBytes, draws) => {
       const slabs = new Slabs(slabBytes);
       for (const draw of draws) {

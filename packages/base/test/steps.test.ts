@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { allSteps, eachInSteps, sortedInSteps } from '../src/index.ts';
 
@@ -18,8 +18,8 @@ it.each([
   expect(seen).toEqual(items);
 });
 
-it('what is sorted in steps is in the same order as at once, equal items too', () => {
-  fc.assert(
+it('what is sorted in steps is in the same order as at once, equal items too', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(300), { maxLength: 5000, size: 'max' }), (keys) => {
       const order = (left: number, right: number): number => (keys[left] as number) - (keys[right] as number);
       const items = Object.freeze([...keys.keys()]);

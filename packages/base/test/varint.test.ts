@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeVarint, encodeVarint, InvariantError, VARINT_BYTES_MAX, varintBytes } from '../src/index.ts';
 
@@ -32,8 +32,8 @@ test.each([
   expect([...encode(number)]).toEqual(bytes);
 });
 
-test('what is encoded is decoded, and both cursors end behind it', () => {
-  fc.assert(
+test('what is encoded is decoded, and both cursors end behind it', async () => {
+  await fc.assert(
     fc.property(value, fc.nat(5), (number, start) => {
       const target = { bytes: new Uint8Array(start + VARINT_BYTES_MAX), offset: start };
       encodeVarint(target, number);
@@ -45,8 +45,8 @@ test('what is encoded is decoded, and both cursors end behind it', () => {
   );
 });
 
-test('bytes that decode are the one encoding of their value', () => {
-  fc.assert(
+test('bytes that decode are the one encoding of their value', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 10 }), (bytes) => {
       const source = { bytes, offset: 0 };
       let number: number;

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { getEventListeners } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { WaitingLine } from '../src/index.ts';
 
@@ -10,7 +10,7 @@ it('is a list of who has come, and was neither admitted nor has given up', async
     size: 'max',
   });
   await fc.assert(
-    fc.asyncProperty(steps, async (taken) => {
+    fc.property(steps, async (taken) => {
       let gaveUp = 0;
       const line = new WaitingLine<number>(() => (gaveUp += 1));
       const callers: { stop: AbortController; told: Promise<unknown> }[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concatBytes, hasBytesAt, writeWords } from '../src/index.ts';
 
@@ -13,14 +13,14 @@ const ODD_DOUBLES = [
   '0100000000000000',
 ].map((hex) => Buffer.from(hex, 'hex'));
 
-test('words are written where they do not overlap, and nothing else', () => {
+test('words are written where they do not overlap, and nothing else', async () => {
   const places = fc.record({
     from: fc.nat(40),
     length: fc.nat(40),
     gap: fc.nat(9),
     isForward: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(places, ({ from, length, gap, isForward }) => {
       const bytes = Uint8Array.from({ length: 140 }, (_, index) => index + 1);
       const [start, at] = isForward ? [from, from + length + gap] : [from + length + gap, from];
@@ -33,14 +33,14 @@ test('words are written where they do not overlap, and nothing else', () => {
   );
 });
 
-test('written words keep every bit, also where the runtime has only one NaN', () => {
+test('written words keep every bit, also where the runtime has only one NaN', async () => {
   class OneNaN extends DataView<ArrayBufferLike> {
     override setFloat64(at: number, value: number, isLittle?: boolean): void {
       super.setFloat64(at, Number.isNaN(value) ? Number.NaN : value, isLittle);
     }
   }
   const word = fc.oneof(fc.constantFrom(...ODD_DOUBLES), fc.uint8Array({ minLength: 8, maxLength: 8 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { maxLength: 30, size: 'max' }), fc.boolean(), (words, hasOne) => {
       const source = concatBytes(words);
       const { buffer } = new Uint8Array(source.length);

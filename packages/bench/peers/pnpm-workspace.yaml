@@ -3,10 +3,10 @@ packages: []
 
 pmOnFail: ignore
 
-# The others load their prebuilt binaries without a build step.
+# They load their prebuilt binaries without a build step.
 allowBuilds:
   "@nxtedition/rocksdb": false
-  better-sqlite3: true
+  better-sqlite3: false
   classic-level: false
   koffi: false
   lmdb: false

@@ -140,7 +140,7 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
   // Each step frees an entry, promotes one, or takes a use away.
   const makeRoom = (weight: number): void => {
     if (loan !== undefined && residentBytes() + loan.bytes + weight > bytesMax) recallLoan();
-    for (let spared = 0; residentBytes() + weight > bytesMax; ) {
+    for (let spared = 0; residentBytes() + weight > bytesMax;) {
       const isFromSmall = small.entries > 0 && (main.entries === 0 || small.bytes >= bytesMax * SMALL_SHARE);
       const entry = (isFromSmall ? small : main).oldest as Entry<V>;
       if (spared === SPARED_MAX) entry.uses = 0;
@@ -270,7 +270,7 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
         return;
       }
       for (const queue of queues) {
-        for (let entry = queue.oldest; entry !== undefined; ) {
+        for (let entry = queue.oldest; entry !== undefined;) {
           const next: Entry<V> | undefined = entry.newer;
           if (entry.key >= first && entry.key < end) forget(entry);
           entry = next;

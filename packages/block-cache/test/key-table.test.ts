@@ -10,8 +10,8 @@ const key = fc
 const step = fc.record({ kind: fc.constantFrom('set', 'set', 'delete', 'clear?'), key, value: fc.nat() });
 
 describe('a key table', () => {
-  it('agrees with a map', () => {
-    fc.assert(
+  it('agrees with a map', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const table = keyTable<number>();
         const model = new Map<number, number>();

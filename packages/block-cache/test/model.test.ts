@@ -30,7 +30,7 @@ const step = fc.oneof<fc.WeightedArbitrary<Step>[]>(
 describe('any sequence of steps', () => {
   it('stays within the budget and never answers with anything but the latest value', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.nat(40),
         fc.option(fc.nat(8), { nil: undefined }),
         fc.array(step, { maxLength: 120 }),
@@ -78,10 +78,10 @@ describe('any sequence of steps', () => {
     );
   });
 
-  it('keeps what is pinned, within the budget, until its last pin is released', () => {
+  it('keeps what is pinned, within the budget, until its last pin is released', async () => {
     const kind = fc.constantFrom('set', 'set', 'set', 'pin', 'pin', 'release', 'delete', 'deleteRange');
     const steps = fc.array(fc.record({ kind, key: fc.nat(7), weight }), { maxLength: 120, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 40 }), steps, (bytesMax, all) => {
         const cache = blockCache<Block>({ bytesMax, weigh: (block) => block.weight });
         const pins: { key: number; block: Block; release: () => void; holds: boolean }[] = [];
@@ -123,10 +123,10 @@ describe('any sequence of steps', () => {
     );
   });
 
-  it('lends what no value takes, and takes it back before any is evicted', () => {
+  it('lends what no value takes, and takes it back before any is evicted', async () => {
     const kind = fc.constantFrom('set', 'set', 'lend', 'delete');
     const steps = fc.array(fc.record({ kind, key: fc.nat(7), weight }), { maxLength: 60, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(60), steps, (bytesMax, all) => {
         const weigh = (block: Block): number => block.weight;
         const [cache, plain] = [blockCache({ bytesMax, weigh }), blockCache({ bytesMax, weigh })];
@@ -153,10 +153,10 @@ describe('any sequence of steps', () => {
     expect(() => blockCache({ bytesMax: 1, weigh: () => 1 }).lend(-1, () => undefined)).toThrow(/bytes=-1/);
   });
 
-  it('sheds values on probation alone, and makes the room if they have it', () => {
+  it('sheds values on probation alone, and makes the room if they have it', async () => {
     const kind = fc.constantFrom('set', 'set', 'set', 'get', 'get', 'protect', 'pin', 'shed');
     const steps = fc.array(fc.record({ kind, key: fc.nat(7), weight }), { maxLength: 80, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(40), steps, (bytesMax, all) => {
         const cache = blockCache<number>({ bytesMax, weigh: (bytes) => bytes });
         const protectedKeys = () => [0, 1, 2, 3, 4, 5, 6, 7].filter((key) => cache.isProtected(key));
@@ -192,8 +192,8 @@ describe('any sequence of steps', () => {
     expect([cache.has(1), cache.has(2)]).toEqual([true, false]);
   });
 
-  it('keeps everything while everything fits', () => {
-    fc.assert(
+  it('keeps everything while everything fits', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(key, weight), { maxLength: 60 }), (sets) => {
         const cache = blockCache<Block>({ bytesMax: 16 * 12, weigh: (block) => block.weight });
         const latest = new Map<number, Block>();

@@ -1,5 +1,5 @@
 import { encodeUtf8, type Hash64, hashBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RowCache } from '../src/index.ts';
 
@@ -81,14 +81,14 @@ describe('RowCache', () => {
 
   it.each([1 / 64, 1 / 2])(
     'gives what was put last for a key and its space, or nothing: rows up to %d',
-    (rowFraction) => {
+    async (rowFraction) => {
       const step = fc.record({
         kind: fc.constantFrom('put', 'put', 'find', 'find', 'extend', 'remove'),
         space: fc.nat(2),
         key: fc.nat(60),
         bytes: fc.oneof(fc.nat(40), fc.nat(400)),
       });
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(step, { maxLength: 400, size: 'max' }), fc.nat(20_000), (steps, bytesMax) => {
           const cache = new RowCache({ bytesMax, rowFraction });
           const model = new Map<string, Known>();

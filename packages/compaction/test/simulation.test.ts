@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { schedules } from '../sim/history/arbitraries.ts';
 import { frozenSchedules } from '../sim/history/frozen-schedules.ts';
@@ -17,7 +17,7 @@ describe('compaction under random schedules', () => {
   it('changes no answer at any readable time', async () => {
     const done = { committed: 0, partial: 0, refused: 0, lost: 0, beside: 0, answers: 0 };
     await fc.assert(
-      fc.asyncProperty(schedules, async (schedule) => {
+      fc.property(schedules, async (schedule) => {
         const counts = await runSchedule(schedule);
         for (const name of Object.keys(done) as (keyof typeof done)[]) done[name] += counts[name];
       }),

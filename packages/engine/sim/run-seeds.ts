@@ -8,15 +8,15 @@
  * JSON, too.
  */
 import { writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { countOf, say } from './command-line.ts';
 import type { Mutant } from './commit/mutants/mutant.ts';
 import { mutatedCopy } from './commit/mutated-copy.ts';
 
 const SHOWN_MAX = 5;
-const COMPILED = dirname(fileURLToPath(import.meta.url));
+const COMPILED = import.meta.dirname;
 
 /** Runs a seed and returns what was wrong first, if anything was. */
 type Run = (seed: number) => Promise<string | undefined>;

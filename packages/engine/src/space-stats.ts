@@ -54,7 +54,7 @@ export function* spaceStats(
         const holders = isReadable ? [] : holdersOf(file, times);
         if (isReadable) history.set(file.id, file.bytes);
         else if (holders.length === 0) garbage.set(file.id, file.bytes);
-        for (const pin of holders) held.set(pin, (held.get(pin) ?? new Map()).set(file.id, file.bytes));
+        for (const pin of holders) held.getOrInsertComputed(pin, () => new Map()).set(file.id, file.bytes);
       });
       yield;
     }

@@ -1,5 +1,5 @@
 /** Blocks that have nothing but old versions of one key take no memory before somebody asks for the past. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type FamilyOptions,
@@ -187,7 +187,7 @@ describe('warming', () => {
 
   it('brings all that reads of the newest state want, wherever versions begin and end', async () => {
     const commits = fc.array(fc.subarray(KEYS, { minLength: 1 }), { minLength: 12, maxLength: 40 });
-    const property = fc.asyncProperty(commits, fc.constantFrom(250, 500, 2000), async (all, valueBytes) => {
+    const property = fc.property(commits, fc.constantFrom(250, 500, 2000), async (all, valueBytes) => {
       const options = newOptions();
       {
         await using writer = await open('memory:', options);

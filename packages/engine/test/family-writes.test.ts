@@ -1,6 +1,6 @@
 /** The writes of a transaction, against a list of all of them. */
 import { keyInterval } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ABSENT, type Effect, FamilyWrites, UNTOUCHED } from '../src/transaction/family-writes.ts';
 import { Ordered } from '../src/transaction/ordered.ts';
@@ -12,13 +12,13 @@ const KEYS = [[], ...BYTES.flatMap((first) => [[first], ...BYTES.map((second) =>
 );
 const keyAt = (at: number): Uint8Array => KEYS[at] as Uint8Array;
 
-it('have the effect of the last one on every key, and later ones do not change what was asked for', () => {
+it('have the effect of the last one on every key, and later ones do not change what was asked for', async () => {
   const place = fc.nat(KEYS.length - 1);
   const call = fc.record({
     type: fc.constantFrom('set', 'set', 'set', 'deleteRange', 'deleteRange', 'within', 'withinToEnd'),
     ends: fc.tuple(place, place),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(call, { maxLength: 40, size: 'max' }), (calls) => {
       const writes = new FamilyWrites();
       const model: Effect[] = KEYS.map(() => UNTOUCHED);
@@ -53,7 +53,7 @@ it('have the effect of the last one on every key, and later ones do not change w
   );
 });
 
-it('stay in order over many pages', () => {
+it('stay in order over many pages', async () => {
   const textOf = (number: number): string => `${10_000 + number}`;
   const place = fc.nat(4000);
   const call = fc.tuple(
@@ -62,7 +62,7 @@ it('stay in order over many pages', () => {
     fc.oneof(fc.nat(3), place),
     fc.nat(2),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(call, { maxLength: 12, size: 'max' }), (calls) => {
       const ordered = new Ordered<{ text: string; call: number }>();
       const model = new Map<string, number>();

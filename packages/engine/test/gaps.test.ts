@@ -1,7 +1,7 @@
 /** Scans through many keys that have no row: they find what the model does, and go through little. */
 import { ClorthoError, encodeUtf8, systemClock } from '@clortho/base';
 import { type ModelOperation, type ModelRow, type ModelSnapshot, referenceModel } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import {
   type MinMax,
@@ -78,7 +78,7 @@ describe('beside the model', () => {
 
   it('every scan has the rows of its time, also where it has to start over', async () => {
     const steps = fc.array(step, { minLength: 5, maxLength: 25, size: 'max' });
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.constantFrom(...kinds),
       configuration,
       steps,

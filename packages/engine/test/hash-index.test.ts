@@ -3,7 +3,7 @@ import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom } from '@
 import { blockCache } from '@clortho/block-cache';
 import { type Block, DELETE, encodeSst, FoundRow, MERGE, PUT, type Row, Sst } from '@clortho/sst';
 import { virtualClock } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { HashIndex } from '../src/cache/hash-index.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
@@ -76,9 +76,9 @@ describe('a hash index', () => {
     ),
   );
 
-  it('finds the newest row of a key in a file if that is a put, or nothing', () => {
+  it('finds the newest row of a key in a file if that is a put, or nothing', async () => {
     let hits = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(file, { minLength: 1, maxLength: 3 }),
         fc.constantFrom(200, 4096, 90_000),

@@ -1,14 +1,14 @@
 /** Keys that are copied back to back. */
 import { encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KeyList } from '../src/input/key-list.ts';
 
-it('gives the keys as they were, however often, whatever their caller does with them', () => {
+it('gives the keys as they were, however often, whatever their caller does with them', async () => {
   const bytes = fc
     .tuple(fc.oneof(fc.nat(3), fc.nat(100), fc.nat(40_000)), fc.nat(255))
     .map(([length, byte]) => new Uint8Array(length).fill(byte));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(bytes, fc.string()), { maxLength: 40 }), (keys) => {
       const given = keys.map((key) => (typeof key === 'string' ? key : key.slice()));
       const list = new KeyList(given);

@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { concatBytes } from '@clortho/base';
 import type { MergeOperator } from '@clortho/compaction';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FamilyOptions, type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
@@ -218,7 +218,7 @@ describe('a key that another process writes, merges and truncates', () => {
   }
 
   it.each([0, TTL_MICROS])('has the value of all its operands: ttl=%i', async (ttlMicros) => {
-    const property = fc.asyncProperty(fc.array(step, { minLength: 15, maxLength: 40 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 15, maxLength: 40 }), async (steps) => {
       const merging = { compaction: 'auto', tuning: { threads: 0, deltaRuns: 2 } } as const;
       const { writer, reader, close } = await handles({ ttlMs: ttlMicros / 1000 }, merging);
       const past = new Past(ttlMicros || Number.POSITIVE_INFINITY);

@@ -1,7 +1,7 @@
 /** Point reads that are answered by what is known of rows read before: always what a lookup would find. */
 import { type Clock, systemClock } from '@clortho/base';
 import type { Edit, FileEntry, Tier } from '@clortho/manifest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { keepsRuns } from '../src/read/lineages.ts';
@@ -442,7 +442,7 @@ describe('what is known of rows', () => {
       { weight: 1, arbitrary: fc.constant({ type: 'settle' as const, key: '', by: 0 }) },
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(step, { maxLength: 40, size: 'max' }),
         fc.boolean(),
         fc.constantFrom(1, 400, 1e6),

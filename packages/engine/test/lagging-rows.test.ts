@@ -1,5 +1,5 @@
 /** Rows that are read seldom, so that much happens between two reads: a handle with caches answers as one without. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type FamilyOptions, type OpenOptions, open, type Store } from '../src/index.ts';
 import { text } from './support/answers.ts';
@@ -64,7 +64,7 @@ async function read(store: Store, { keys, commitsBack }: Step, asOf: number): Pr
 it.each(Object.entries(FAMILIES))('%s', async (_, family) => {
   const steps = fc.array(step, { minLength: 20, maxLength: 60 });
   await fc.assert(
-    fc.asyncProperty(steps, tuning, async (steps, tuning) => {
+    fc.property(steps, tuning, async (steps, tuning) => {
       const options: OpenOptions = {
         ...newBackends(),
         compaction: 'manual',

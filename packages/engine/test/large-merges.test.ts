@@ -1,6 +1,6 @@
 /** A merge in a cloud that writes more than it may hold: the rest of what was in memory is fetched again, where that is worth it. */
 import { abortable, type Clock, systemClock } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { neighboursOf, type Rank, requestsFor, type Stretch, wantedIn } from '../src/cache/inheritance.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
@@ -200,8 +200,8 @@ describe('the stretches of an output', () => {
   const ordinalsOf = (stretches: readonly Stretch[]): number[] =>
     stretches.flatMap(({ first, end }) => Array.from({ length: end - first }, (_, at) => first + at));
 
-  it('that lies near are its wanted blocks, neighbours together', () => {
-    fc.assert(
+  it('that lies near are its wanted blocks, neighbours together', async () => {
+    await fc.assert(
       fc.property(ranks, (all) => {
         const stretches = neighboursOf(all);
         expect(ordinalsOf(stretches)).toEqual([...all.keys()].filter((at) => all[at] !== 'absent'));
@@ -210,8 +210,8 @@ describe('the stretches of an output', () => {
     );
   });
 
-  it('that lies far away take one request each, bring four wanted blocks, and leave out none that would', () => {
-    fc.assert(
+  it('that lies far away take one request each, bring four wanted blocks, and leave out none that would', async () => {
+    await fc.assert(
       fc.property(ranks, fc.integer({ min: 4, max: 24 }), (all, blocks) => {
         const stretches = requestsFor(all, all.length * Math.floor((0.75 * MIB) / blocks));
         const taken = ordinalsOf(stretches);

@@ -1,5 +1,5 @@
 /** Histories of more than a page: what they list, and that they read no more than is taken. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   type FamilyOptions,
@@ -69,7 +69,7 @@ it('lists of large values what it lists of small ones, wherever its pages end, a
     minLength: 6,
     maxLength: 6,
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     family,
     kinds,
     fc.nat(14),
@@ -105,7 +105,7 @@ it('lists up to any time the newest values, and those that were alive from the h
   });
   const time = fc.nat(120).map((half) => (STEP / 2) * half);
   const ends = fc.array(time, { minLength: 8, maxLength: 8 });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     kinds,
     fc.integer({ min: 1, max: 9 }),
     fc.nat(60),

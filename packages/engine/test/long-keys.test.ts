@@ -2,7 +2,7 @@
  * Keys that are the same for longer than the bounds of files go: files of Current begin and end alike then, and lie in the order of their
  * bounds all the same.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, type Operation, open } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
@@ -33,7 +33,7 @@ describe('long keys that begin alike', () => {
     const numbers = fc.array(fc.nat(57), { maxLength: 8 });
     const commit = fc.record({ puts: numbers, deletes: numbers, width: fc.integer({ min: 1, max: 2 }) });
     await fc.assert(
-      fc.asyncProperty(fc.array(commit, { minLength: 20, maxLength: 24 }), async (commits) => {
+      fc.property(fc.array(commit, { minLength: 20, maxLength: 24 }), async (commits) => {
         const tuning = { threads: 0, fileBytes: 1000 };
         const store = await open('memory:', { ...small, tuning, families: { default: { kind: 'log' } } });
         const model = new Set<string>();
@@ -80,7 +80,7 @@ describe('long keys that begin alike', () => {
       { weight: 2, arbitrary: fc.constant('compact' as const) },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 24, size: 'max' }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 24, size: 'max' }), async (steps) => {
         const store = await open('memory:', {
           ...small,
           tuning: { ...small.tuning, deltaRuns: 2, partBytes: 6000 },

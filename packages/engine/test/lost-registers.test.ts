@@ -142,8 +142,7 @@ describe('registers that were restored to an earlier moment', () => {
     const registers = restorable(backends.registers);
     const store = await open('memory:', { ...quiet, ...backends, registers });
     await store.put('k', '1');
-    const earlier: Register[] = [];
-    for await (const register of registers.list('')) earlier.push(register);
+    const earlier = await Array.fromAsync(registers.list(''));
     await change(store);
     registers.restored = earlier;
     expect(await messageOf(() => store.get('k', { atLeast: 'latest' }))).toMatch(problem);

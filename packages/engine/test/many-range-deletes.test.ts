@@ -2,7 +2,7 @@
 import { type Clock, ClorthoError, encodeUtf8, systemClock } from '@clortho/base';
 import { RangeDeleteIndex } from '@clortho/sst';
 import { type ModelOperation, referenceModel } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { NOT_RESIDENT, type Operation, open, type Store } from '../src/index.ts';
 import { codeOf, rowsOf, text, versionsOf } from './support/answers.ts';
@@ -129,7 +129,7 @@ it('those of several files, large and small, delete what they do in the model', 
     isLast: fc.boolean(),
   });
   const commits = fc.array(commit, { minLength: 3, maxLength: 7 });
-  const property = fc.asyncProperty(commits, fc.constantFrom(0, 1e6), async (all, tableBytes) => {
+  const property = fc.property(commits, fc.constantFrom(0, 1e6), async (all, tableBytes) => {
     const store = await open('memory:', {
       compaction: 'manual',
       time: 'external',

@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { compareBytes, encodeUtf8, systemClock } from '@clortho/base';
 import { encodeBatch, PUT, Sst } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { OpenFile } from '../src/cache/open-file.ts';
 import { open } from '../src/index.ts';
@@ -13,12 +13,12 @@ import { hookedObjects, newBackends } from './support/backends.ts';
 import { noise } from './support/noise.ts';
 
 describe('the memory of batches', () => {
-  it('is never given to two at a time', () => {
+  it('is never given to two at a time', async () => {
     const step = fc.record({
       length: fc.constantFrom(1, 100, 30_000),
       done: fc.array(fc.nat(2), { maxLength: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
         const memory = new BatchMemory();
         const held: { chunk: Uint8Array; start: number; end: number }[] = [];

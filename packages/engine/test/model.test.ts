@@ -17,7 +17,7 @@ import {
   storeCommands,
   virtualClock,
 } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, Store } from '../src/index.ts';
 
@@ -139,7 +139,7 @@ describe('engine', () => {
   it('answers like the model with external time, in memory', async () => {
     const commands = storeCommands({ families: modelFamilies, commandsMax: 60 });
     await fc.assert(
-      fc.asyncProperty(commands, configurations, async (run, configuration) => {
+      fc.property(commands, configurations, async (run, configuration) => {
         const objects = memoryObjectStore();
         const registers = memoryRegisterStore();
         const { splits, ...tuned } = configuration;
@@ -168,7 +168,7 @@ describe('engine', () => {
   it('answers like the model with clock time, in memory', async () => {
     const commands = storeCommands({ families: modelFamilies, commandsMax: 60, advanceMsMax: 5 });
     await fc.assert(
-      fc.asyncProperty(commands, configurations, async (run, configuration) => {
+      fc.property(commands, configurations, async (run, configuration) => {
         const clock = virtualClock({ epochMicros: 1_700_000_000_000_000 });
         const objects = memoryObjectStore();
         const registers = memoryRegisterStore();
@@ -197,7 +197,7 @@ describe('engine', () => {
   it('answers like the model on real files', async () => {
     const commands = storeCommands({ families: modelFamilies, commandsMax: 25 });
     await fc.assert(
-      fc.asyncProperty(commands, configurations, async (run, configuration) => {
+      fc.property(commands, configurations, async (run, configuration) => {
         const directory = await mkdtemp(join(tmpdir(), 'clortho-model-'));
         const { splits, ...tuned } = configuration;
         const options: OpenOptions = { ...tuned, time: 'external', shards: splits, families };

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClorthoError } from '@clortho/base';
 import { encodeRecord } from '@clortho/manifest';
-import { codecNames } from '@clortho/sst';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, parseStoreUrl, SHARDS_MAX } from '../src/index.ts';
 import { codeOf, messageOf, text } from './support/answers.ts';
@@ -34,22 +33,6 @@ async function refuse(backends: Backends, options: OpenOptions): Promise<string>
   expect(await contentsOf(backends)).toEqual(before);
   return code;
 }
-
-it.runIf(!codecNames.includes('zstd'))(
-  'a codec that this runtime lacks keeps a store from being made, and none from being opened',
-  async () => {
-    const families = { default: { codec: 'zstd' } } as const;
-    const parent = await mkdtemp(join(tmpdir(), 'clortho-codec-'));
-    expect(await codeOf(() => open(`file:${parent}/new`, { families }))).toBe('CLORTHO_UNSUPPORTED');
-    expect(await readdir(parent)).toEqual([]);
-    await rm(parent, { recursive: true });
-    const backends = await create({ families: { other: {} } });
-    const store = await open('memory:', { ...quiet, ...backends });
-    expect(await codeOf(() => store.createFamily('packed', { codec: 'zstd' }))).toBe('CLORTHO_UNSUPPORTED');
-    expect(text(await store.get('k'))).toBe('v');
-    await store.close();
-  },
-);
 
 /** Changes the bytes of a register. */
 async function rewrite(

@@ -1,7 +1,7 @@
 /** Pruned scans beneath recent writes: rows are checked against what was skipped, many at once, and only there. */
 import { systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type MinMax, type OpenOptions, open, type Prune, type ScanRow, type Store } from '../src/index.ts';
 import { text } from './support/answers.ts';
@@ -257,7 +257,7 @@ it('equals a scan and a filter, in merged runs, without a cache, and while its f
   });
   const commits = fc.array(fc.array(stretch, { minLength: 1, maxLength: 3 }), { minLength: 4, maxLength: 9 });
   await fc.assert(
-    fc.asyncProperty(commits, fc.nat(3), read, async (all, based, { back, cacheBytes, vanishAt, ...how }) => {
+    fc.property(commits, fc.nat(3), read, async (all, based, { back, cacheBytes, vanishAt, ...how }) => {
       const backends = newBackends();
       const tuning = { threads: 0, blockBytes: 128, fileBytes: 2000, baseBytes: 2 ** 30, headFileBytes: 0 };
       const merging = { ...common, ...backends, compaction: undefined };

@@ -1,7 +1,7 @@
 /** Pruned scans: what they skip, and that skipping never changes an answer. */
 import { systemClock } from '@clortho/base';
 import { minMax } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type MinMax,
@@ -185,7 +185,7 @@ describe('a pruned scan', () => {
       truncate: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(step, { minLength: 1, maxLength: 12 }),
         fc.record({
           low: fc.constantFrom(0x61, 0x62, 0x6d),
@@ -210,8 +210,7 @@ describe('a pruned scan', () => {
             .filter((timestamp) => timestamp >= horizon);
           for (const name of ['default', 'folded']) {
             for (const asOf of [undefined, ...times]) {
-              const whole: ScanRow[] = [];
-              for await (const row of store.scan({ family: name, asOf })) whole.push(row);
+              const whole = await Array.fromAsync(store.scan({ family: name, asOf }));
               const expected = whole
                 .filter(prune.where)
                 .map((row) => `${text(row.key)}=${text(row.value)}@${row.timestamp}`);

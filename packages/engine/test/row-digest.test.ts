@@ -1,5 +1,5 @@
 /** What a transaction remembers of the rows of a range. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { RowDigest } from '../src/transaction/row-digest.ts';
 
@@ -21,9 +21,9 @@ function digestOf(rows: readonly Row[]): RowDigest {
   return digest;
 }
 
-it('is equal for the same rows alone, however many came behind the one that differs', () => {
+it('is equal for the same rows alone, however many came behind the one that differs', async () => {
   const rows = fc.array(row, { maxLength: 30, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(rows, row, row, rows, (before, one, other, behind) => {
       const isSame = Buffer.compare(one[0], other[0]) === 0 && one[1] === other[1];
       const digest = digestOf([...before, one, ...behind]);

@@ -2,7 +2,7 @@
 import { deepStrictEqual } from 'node:assert';
 import { getEventListeners } from 'node:events';
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   type ChunkOptions,
@@ -19,12 +19,6 @@ import { type Backends, hookedObjects, newBackends, newGate } from './support/ba
 const quiet: OpenOptions = { compaction: 'manual', tuning: { threads: 0, blockBytes: 256, fileBytes: 2000 } };
 
 const keyOf = (number: number): string => `key${String(number).padStart(5, '0')}`;
-
-async function collect(rows: AsyncIterable<ScanRow>): Promise<ScanRow[]> {
-  const all: ScanRow[] = [];
-  for await (const row of rows) all.push(row);
-  return all;
-}
 
 function copyOf({ key, value, timestamp }: ScanRow): ScanRow {
   return { key: key.slice(), value: value.slice(), timestamp };
@@ -111,7 +105,7 @@ describe('rows and chunks', () => {
       store: fc.nat(1),
     });
     await fc.assert(
-      fc.asyncProperty(scan, async ({ from, length, limit, reverse, time, store: which }) => {
+      fc.property(scan, async ({ from, length, limit, reverse, time, store: which }) => {
         const store = stores[which] as Store;
         const asOf = time === undefined ? undefined : times[time];
         const keys = Array.from({ length }, (_, at) => keyOf(from + at));
@@ -121,7 +115,7 @@ describe('rows and chunks', () => {
         );
         if (reverse) present.reverse();
         const options = { gte: keyOf(from), lt: keyOf(from + length), limit, reverse, asOf };
-        const rows = await collect(store.scan(options));
+        const rows = await Array.fromAsync(store.scan(options));
         expect(rows.map(({ key, value }) => `${text(key)}=${text(value)}`)).toEqual(present.slice(0, limit));
         for (const reuse of [false, true])
           expect(shown(await collectChunks(store, options, reuse))).toEqual(shown(rows));
@@ -132,7 +126,7 @@ describe('rows and chunks', () => {
 
   it('can be written to without harm', async () => {
     const [store] = stores as [Store];
-    const before = shown(await collect(store.scan()));
+    const before = shown(await Array.fromAsync(store.scan()));
     for await (const { key, value } of store.scan()) {
       key.fill(0);
       value.fill(0);
@@ -143,7 +137,7 @@ describe('rows and chunks', () => {
     }
     const value = (await store.get(before[0]?.split('=')[0] as string)) as Uint8Array;
     value.fill(0);
-    expect(shown(await collect(store.scan()))).toEqual(before);
+    expect(shown(await Array.fromAsync(store.scan()))).toEqual(before);
   });
 
   it('have values that nobody else can change or take away, large ones included', async () => {
@@ -170,8 +164,7 @@ describe('rows and chunks', () => {
     }
     const small = (await store.get('small')) as Uint8Array<ArrayBuffer>;
     const handOver = async (): Promise<unknown> => structuredClone(small, { transfer: [small.buffer] });
-    // Refused, or copied by Node 20: what lies beside it in its memory stays in any case.
-    await handOver().catch(() => undefined);
+    await expect(handOver()).rejects.toMatchObject({ name: 'DataCloneError' });
     expect(text(small)).toBe('v');
     const own = (await store.get('large')) as Uint8Array<ArrayBuffer>;
     structuredClone(own, { transfer: [own.buffer] });
@@ -185,7 +178,7 @@ describe('rows and chunks', () => {
     const kept: ScanRow[] = [];
     const expected: ScanRow[] = [];
     for (const range of ranges) {
-      kept.push(...(await collect(store.scan(range))));
+      kept.push(...(await Array.fromAsync(store.scan(range))));
       for await (const { key, value } of store.scan(range)) {
         key.fill(0);
         value.fill(0);
@@ -201,13 +194,12 @@ describe('rows and chunks', () => {
     ['pruned', { limit: 2, prune: { mayMatch: () => true, where: () => true } }],
   ])('go to another thread as a chunk, and no row takes others along: %s', async (_, options) => {
     const store = await open('memory:', { ...quiet, ...(await compacted(1000)) });
-    await collect(store.scan());
-    const rows = await collect(store.scan(options));
+    await Array.fromAsync(store.scan());
+    const rows = await Array.fromAsync(store.scan(options));
     const before = shown(rows);
     const handOver = async ({ buffer }: Uint8Array): Promise<unknown> =>
       structuredClone(buffer, { transfer: [buffer as ArrayBuffer] });
-    // Refused, or copied by Node 20.
-    await handOver((rows[0] as ScanRow).value).catch(() => undefined);
+    await expect(handOver((rows[0] as ScanRow).value)).rejects.toMatchObject({ name: 'DataCloneError' });
     for await (const { valueBytes } of store.scan(options).chunks()) {
       await handOver(valueBytes);
       expect(valueBytes).toHaveLength(0);
@@ -239,7 +231,7 @@ describe('rows and chunks', () => {
     expect(await codeOf(() => other.next())).toBe('CLORTHO_INVALID');
     let rows = 0;
     for await (const chunk of chunks) rows += chunk.length;
-    expect(rows).toBe((await collect(store.scan())).length);
+    expect(rows).toBe((await Array.fromAsync(store.scan())).length);
   });
 
   it('come in order to calls that do not wait for each other', async () => {
@@ -247,7 +239,7 @@ describe('rows and chunks', () => {
       const scan = store.scan();
       const calls = Array.from({ length: 900 }, () => scan.next());
       const rows = (await Promise.all(calls)).flatMap(({ value }) => (value === undefined ? [] : [value]));
-      expect(shown(rows)).toEqual(shown(await collect(store.scan())));
+      expect(shown(rows)).toEqual(shown(await Array.fromAsync(store.scan())));
       expect(rows.every(({ key }, at) => at === 0 || compareBytes(rows[at - 1]?.key ?? key, key) < 0)).toBe(
         true,
       );
@@ -347,10 +339,10 @@ it('the next block is on its way while the consumer works', async () => {
 
 it('a scan of Current that ends with the last row of a block does not ask for the next one', async () => {
   const store = await open('memory:', { ...quiet, ...(await compacted(200)), cacheBytes: 0 });
-  await collect(store.scan());
+  await Array.fromAsync(store.scan());
   const before = (await store.stats()).objects.gets;
   // A block has two rows.
-  expect(await collect(store.scan({ limit: 2 }))).toHaveLength(2);
+  expect(await Array.fromAsync(store.scan({ limit: 2 }))).toHaveLength(2);
   expect((await store.stats()).objects.gets - before).toBe(1);
   await store.close();
 });
@@ -368,7 +360,7 @@ it('a key whose versions lie in two blocks of the only run is given once', async
   await expect
     .poll(async () => (await store.stats()).shards[0]?.families[0]?.delta, { timeout: 20_000 })
     .toMatchObject({ runs: 1, rows: 60 });
-  expect(shown(await collect(store.scan()))).toEqual(keys.map((key) => `${key}=${valueAt(3)}@3`));
+  expect(shown(await Array.fromAsync(store.scan()))).toEqual(keys.map((key) => `${key}=${valueAt(3)}@3`));
   await store.close();
 });
 
@@ -389,7 +381,7 @@ it.each([false, true])(
     const store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
     for (const value of [new Uint8Array(hiddenBytes), 'small'])
       await store.write(Array.from({ length: rows }, (_, row) => ({ type: 'put', key: keyOf(row), value })));
-    await collect(store.scan());
+    await Array.fromAsync(store.scan());
     const lengths: number[] = [];
     for await (const { length } of store.scan({ reverse, limit: rows }).chunks()) lengths.push(length);
     expect(lengths.reduce((sum, length) => sum + length)).toBe(rows);
@@ -398,15 +390,16 @@ it.each([false, true])(
   },
 );
 
-it('a scan goes on when a byte stream has detached the memory of its rows', async () => {
+it('a byte stream cannot detach the memory that rows share', async () => {
   const store = await open('memory:', { ...quiet, ...(await compacted(300)) });
-  const expected = (await collect(store.scan())).map(({ key }) => text(key));
+  const expected = (await Array.fromAsync(store.scan())).map(({ key }) => text(key));
   const found: (string | undefined)[] = [];
   for await (const { key } of store.scan()) {
     found.push(text(key));
-    // Later versions of Node refuse what is marked as not to be transferred.
-    if (found.length % 7 === 0 && process.versions.node.startsWith('20.'))
-      await new ReadableStream({ type: 'bytes', start: (stream) => stream.enqueue(key) }).cancel();
+    if (found.length % 7 === 0)
+      expect(() => new ReadableStream({ type: 'bytes', start: (stream) => stream.enqueue(key) })).toThrow(
+        TypeError,
+      );
   }
   expect(found).toEqual(expected);
   await store.close();
@@ -419,7 +412,7 @@ describe('chunks that are reused', () => {
   beforeAll(async () => {
     store = await open('memory:', { compaction: 'manual', tuning: { threads: 0 } });
     await store.write(keys.map((key) => ({ type: 'put', key, value: key })));
-    await collect(store.scan());
+    await Array.fromAsync(store.scan());
   });
   afterAll(() => store.close());
 
@@ -460,7 +453,7 @@ describe('chunks that are reused', () => {
     async (options) => {
       const scan = store.scan({ limit: 3 });
       expect(await codeOf(() => scan.chunks(options as ChunkOptions))).toBe('CLORTHO_INVALID');
-      expect(await collect(scan)).toHaveLength(3);
+      expect(await Array.fromAsync(scan)).toHaveLength(3);
     },
   );
 });

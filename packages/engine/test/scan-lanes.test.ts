@@ -74,7 +74,9 @@ async function newColdStore(more: OpenOptions = {}): Promise<Store> {
 }
 
 function expectedOf(rows: ReadonlyMap<string, string>, { gte = '', reverse, limit }: ScanOptions): string[] {
-  const found = [...rows].sort(([left], [right]) => (left < right ? -1 : 1)).filter(([key]) => key >= gte);
+  const found = [...rows]
+    .sort(([left], [right]) => (left < right ? -1 : 1))
+    .filter(([key]) => key >= String(gte));
   if (reverse === true) found.reverse();
   return found.slice(0, limit).map(([key, value]) => `${key}=${value}`);
 }

@@ -1,6 +1,6 @@
 /** Scans of a base with runs above it, whose blocks have many rows: most are taken by the stretch, and short scans stay near where they begin. */
 import { type BlockCursor, MergingCursor } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { rowsOf, text } from './support/answers.ts';
@@ -42,7 +42,7 @@ it('scans show what a map shows, from anywhere, both ways, at any time', async (
   });
   const scans = fc.array(scan, { minLength: 60, maxLength: 60 });
   await fc.assert(
-    fc.asyncProperty(fc.array(commit, { maxLength: 6 }), fc.nat(6), scans, async (commits, merged, all) => {
+    fc.property(fc.array(commit, { maxLength: 6 }), fc.nat(6), scans, async (commits, merged, all) => {
       const backends = newBackends();
       await using writer = await open('memory:', { ...options, ...backends });
       const states = [new Map<string, string>()];

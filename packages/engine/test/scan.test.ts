@@ -1,6 +1,6 @@
 /** Scans: ranges, order, limits, shard borders, aborts. */
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type KeyRange, type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
@@ -127,7 +127,7 @@ describe('scans of random stores', () => {
       fc.record({ type: fc.constant('del' as const), key }),
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.array(operation, { minLength: 1, maxLength: 4 }), { maxLength: 10 }),
         fc.array(range, { minLength: 1, maxLength: 6 }),
         fc.nat(10),

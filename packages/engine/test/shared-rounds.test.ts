@@ -2,7 +2,7 @@
 import { ClorthoError, systemClock } from '@clortho/base';
 import { headKey } from '@clortho/manifest';
 import { virtualClock } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { open, type Store } from '../src/index.ts';
 import { SharedRounds } from '../src/shared-rounds.ts';
@@ -14,7 +14,7 @@ import { withTime } from './support/with-time.ts';
 it('every caller is served by the first round that begins after it has asked, unless it gives up before', async () => {
   const caller = fc.record({ atMs: fc.nat(40), abortMs: fc.option(fc.nat(15)) });
   await fc.assert(
-    fc.asyncProperty(fc.array(caller), async (callers) => {
+    fc.property(fc.array(caller), async (callers) => {
       const clock = virtualClock();
       const gone = new Set<number>();
       let running = 0;

@@ -1,6 +1,6 @@
 /** Between the commit of a merge and the decoding of its outputs, its inputs answer: what the outputs would, and at nobody's expense. */
 import { ClorthoError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { NOT_RESIDENT, type OpenOptions, type Operation, open, type Store } from '../src/index.ts';
 import { text } from './support/answers.ts';
@@ -130,7 +130,7 @@ it('no answer is wrong, whatever was merged, in parts or under bounds that are a
     fc.nat(ROWS - 100),
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(commit, { minLength: 1, maxLength: 6 }),
       fc.constantFrom('', 'p'.repeat(70)),
       fc.constantFrom({}, { partBytes: 4 * FILE_BYTES }),

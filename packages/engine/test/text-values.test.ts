@@ -12,7 +12,7 @@ const texts = fc
 it('come back as they were, from batches and transactions', async () => {
   await using store = await open('memory:');
   await fc.assert(
-    fc.asyncProperty(fc.array(texts, { minLength: 1, maxLength: 5 }), async (values) => {
+    fc.property(fc.array(texts, { minLength: 1, maxLength: 5 }), async (values) => {
       await store.write(values.map((value, at) => ({ type: 'put', key: `batch/${at}`, value })));
       await store.transact((transaction) => {
         for (const [at, value] of values.entries()) transaction.put(`transaction/${at}`, value);

@@ -1,5 +1,5 @@
 /** Families that forget timestamps: what is below the horizon becomes one time, and no answer above it changes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { codeOf, rowsOf, text } from './support/answers.ts';
@@ -133,7 +133,7 @@ describe('a row whose timestamp was raised above all that a handle knows to have
   });
 
   it('is found at every time that is left, whoever writes and merges', async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(step, { minLength: 4, maxLength: 16 }),
       fc.constantFrom(0, 2 ** 20),
       async (steps, cacheBytes) => {

@@ -1,5 +1,5 @@
 /** Scans of a transaction among its own writes: what they show, what they cost, and what they conflict with. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { open, type Store, type Transaction, UNCOMMITTED } from '../src/index.ts';
 import { RangeRead, ReadSet } from '../src/transaction/read-set.ts';
@@ -39,7 +39,7 @@ it('tell own rows by their timestamp, also one that takes the place of a stored 
 it.each([false, true])('fill their limit wherever rows were deleted here: reverse=%s', async (reverse) => {
   const numbers = Array.from({ length: 12 }, (_, number) => number);
   await fc.assert(
-    fc.asyncProperty(fc.subarray(numbers), fc.integer({ min: 1, max: 9 }), async (deleted, limit) => {
+    fc.property(fc.subarray(numbers), fc.integer({ min: 1, max: 9 }), async (deleted, limit) => {
       await using store = await storeOf(numbers);
       const left = numbers
         .filter((number) => !deleted.includes(number))
@@ -64,7 +64,7 @@ it('show what was written before them, however late they are read and whatever o
   });
   const calls = fc.array(call, { maxLength: 40, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(fc.uniqueArray(place), calls, async (stored, all) => {
+    fc.property(fc.uniqueArray(place), calls, async (stored, all) => {
       await using store = await storeOf(stored);
       const model = new Map(stored.map((number) => [keyOf(number), 'stored']));
       const keysIn = (gte: string, lt: string, reverse: boolean): string[] => {
@@ -160,7 +160,7 @@ it('show the same where they seek past a range that was deleted, with what was p
   const write = fc.tuple(fc.constantFrom('put', 'del', 'deleteRange'), place, place);
   const abandoned = new Error('nothing is to be committed');
   await fc.assert(
-    fc.asyncProperty(fc.array(write, { maxLength: 8 }), place, place, async (writes, one, other) => {
+    fc.property(fc.array(write, { maxLength: 8 }), place, place, async (writes, one, other) => {
       const model = new Map(stored.map((number) => [number, 'stored']));
       const work = async (transaction: Transaction): Promise<never> => {
         for (const [type, at, to] of writes) {

@@ -32,9 +32,7 @@ export class EventHub {
 
   /** Adds a listener. */
   on<Name extends keyof GossipEvents>(name: Name, listener: Listener<Name>): void {
-    const listeners = this.#listeners.get(name) ?? new Set();
-    listeners.add(listener);
-    this.#listeners.set(name, listeners);
+    this.#listeners.getOrInsertComputed(name, () => new Set()).add(listener);
   }
 
   /** Removes a listener. */

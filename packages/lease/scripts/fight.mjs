@@ -97,7 +97,6 @@ async function contender(index, place) {
     const config = { place: own, name, resources, times: TIMES, log: join(folder, `${name}-${lives}.log`) };
     const started = spawn(process.execPath, [CONTENDER, JSON.stringify(config)], {
       stdio: ['ignore', 'ignore', 'inherit'],
-      env: { ...process.env, AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true' },
     });
     started.on('exit', (code) => {
       if (isOver) return;

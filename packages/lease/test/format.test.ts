@@ -72,13 +72,13 @@ describe.each(Object.entries(KINDS))('the record of a %s', (kind, { record, byte
     }
   });
 
-  it('is refused when it is intact and something else', () => {
+  it('is refused when it is intact and something else', async () => {
     const magic = Buffer.from(bytes.subarray(0, 4)).toString();
     expect(() => decode(enveloped(magic, 2, []), 'here')).toThrow(
       expect.objectContaining({ code: 'CLORTHO_UNSUPPORTED' }),
     );
     expect(() => decode(enveloped('CLxx', 1, []), 'here')).toThrow(corrupt);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.jsonValue(), (fields) => {
         expect(() => decode(enveloped(magic, 1, fields), 'here')).toThrow(corrupt);
       }),
@@ -98,7 +98,7 @@ it('a session whose generations contradict each other is refused', () => {
   expect(decodeSession(encodeSession({ ...session, settled: 3, state: 'ended' }), 'here').settled).toBe(3);
 });
 
-it('records come back as they were', () => {
+it('records come back as they were', async () => {
   const name = fc.string({ minLength: 1 });
   const count = fc.nat(2 ** 31 - 1);
   const leases = fc.record({
@@ -107,7 +107,7 @@ it('records come back as they were', () => {
     next: fc.option(name, { nil: undefined }),
     nonce: fc.string(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(leases, (record) => {
       expect(decodeLease(encodeLease(record), 'here')).toEqual(record);
     }),

@@ -121,8 +121,7 @@ function positionAbove(files: readonly FileEntry[], file: FileEntry, start: numb
 function* groupByPlace(change: FileChange): Steps<Map<number, Map<Tier, PlaceChange>>> {
   const families = new Map<number, Map<Tier, PlaceChange>>();
   const placeOf = ({ family, tier }: FileReference): PlaceChange => {
-    const tiers = families.get(family) ?? new Map<Tier, PlaceChange>();
-    families.set(family, tiers);
+    const tiers = families.getOrInsertComputed(family, () => new Map<Tier, PlaceChange>());
     const place: PlaceChange = tiers.get(tier) ?? { added: [], parts: new Map(), removed: new Set() };
     tiers.set(tier, place);
     return place;

@@ -1,5 +1,5 @@
 import { ID_MIN } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   decodeHead,
@@ -85,8 +85,8 @@ const segment: Segment = {
 };
 
 describe('heads', () => {
-  it('come back as they were encoded, and encode to the same bytes', () => {
-    fc.assert(
+  it('come back as they were encoded, and encode to the same bytes', async () => {
+    await fc.assert(
       fc.property(heads, (drawn) => {
         const bytes = encodeHead(drawn);
         const decoded = decodeHead(bytes, 'here');
@@ -148,8 +148,8 @@ describe('heads', () => {
 });
 
 describe('segments', () => {
-  it('come back as they were encoded', () => {
-    fc.assert(
+  it('come back as they were encoded', async () => {
+    await fc.assert(
       fc.property(segments, fc.nat(), fc.string(), (drawn, shard, store) => {
         const decoded = decodeSegment(encodeSegment(store, shard, drawn), 'here');
         expect(decoded).toEqual({ store, shard, segment: drawn });

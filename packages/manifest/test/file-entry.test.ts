@@ -1,5 +1,5 @@
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stampEdit } from '../src/edit.ts';
 import {
@@ -23,8 +23,8 @@ const keys = fc
   .map(([length, byte, end]) => Uint8Array.of(...new Uint8Array(length).fill(byte), ...end));
 
 describe('bounds', () => {
-  it('enclose every key of the file and stay short', () => {
-    fc.assert(
+  it('enclose every key of the file and stay short', async () => {
+    await fc.assert(
       fc.property(keys, keys, (first, second) => {
         const [least, greatest] = [first, second].sort(compareBytes) as [Uint8Array, Uint8Array];
         const lower = lowerBound(least);
@@ -42,8 +42,8 @@ describe('bounds', () => {
     );
   });
 
-  it('shorten to one at or above the bound', () => {
-    fc.assert(
+  it('shorten to one at or above the bound', async () => {
+    await fc.assert(
       fc.property(keys, (bound) => {
         const short = shortenUpper(bound);
         if (bound.length <= BOUND_BYTES_MAX) expect(short).toEqual(bound);

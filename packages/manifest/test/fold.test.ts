@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeSegment, encodedEditBytes } from '../src/codec.ts';
 import type { Edit } from '../src/edit.ts';
@@ -72,7 +72,7 @@ describe('folding', () => {
 
   it('keeps sizes geometric and segments adjacent, whatever the edits cancel', async () => {
     await fc.assert(
-      fc.asyncProperty(editHistories(120), async ({ edits }) => {
+      fc.property(editHistories(120), async ({ edits }) => {
         const { state } = await grow(memoryContext(), edits);
         const { segments, tail, version } = state.head;
         for (const [index, { from, size }] of segments.entries()) {
@@ -128,7 +128,7 @@ describe('folding', () => {
   it('keeps heads of edits of any size short, so that those of 98 shards are read in one call', async () => {
     const files = fc.integer({ min: 0, max: 60 });
     await fc.assert(
-      fc.asyncProperty(fc.array(files, { maxLength: 30 }), async (sizes) => {
+      fc.property(fc.array(files, { maxLength: 30 }), async (sizes) => {
         let number = 1;
         const edits = sizes.map((size, index) =>
           editOf(

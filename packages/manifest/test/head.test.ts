@@ -1,5 +1,5 @@
 import { InvariantError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   advanceHead,
@@ -28,9 +28,9 @@ describe('head', () => {
     expect(() => initialHead(STORE, 3, 'half\ud800')).toThrow(/a token has a lone surrogate/);
   });
 
-  it('adds one version and one edit with every change, and remembers who made it', () => {
+  it('adds one version and one edit with every change, and remembers who made it', async () => {
     const changes = fc.array(fc.oneof(fc.constant('commit'), fc.constant('close'), fc.constant('gc')));
-    fc.assert(
+    await fc.assert(
       fc.property(changes, (kinds) => {
         let head = created;
         const earlier = [head];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   decodePinObject,
@@ -30,8 +30,8 @@ const pins: fc.Arbitrary<Pins> = fc.record({
 });
 
 describe('pins', () => {
-  it('come back as they were encoded', () => {
-    fc.assert(
+  it('come back as they were encoded', async () => {
+    await fc.assert(
       fc.property(pins, (drawn) => {
         expect(decodePins(encodePins(drawn), 'here')).toEqual(drawn);
       }),
@@ -67,8 +67,8 @@ describe('pins', () => {
 });
 
 describe('pin objects', () => {
-  it('give copies of the heads that they keep', () => {
-    fc.assert(
+  it('give copies of the heads that they keep', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array()), (heads) => {
         const bytes = encodePinObject(heads);
         const decoded = decodePinObject(bytes, 'here');

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { isPortableKey, isPortableText } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeBody } from '../src/message-pack.ts';
 import { decodeRecord, encodeRecord, type RecordKind } from '../src/record.ts';
@@ -14,9 +14,9 @@ const withoutNative = createRequire(import.meta.url)('msgpackr/unpack-no-eval') 
 };
 
 describe('record', () => {
-  it('returns portable strings as they were, whether the decoder has its native module or not', () => {
+  it('returns portable strings as they were, whether the decoder has its native module or not', async () => {
     const parts = ['\ufeff', '\ufffd', '\ud83d', '\ude00', '\0', 'é', '__proto__', 'long'.repeat(17)];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...parts), maxLength: 4 }), (text) => {
         const body = [isPortableText(text) ? text : '', isPortableKey(text) ? { [text]: 1 } : {}];
         expect(decodeRecord(kind, encodeRecord(kind, body), 'here')).toEqual(body);
@@ -26,9 +26,9 @@ describe('record', () => {
     );
   });
 
-  it('returns what was encoded, wherever the bytes lie', () => {
+  it('returns what was encoded, wherever the bytes lie', async () => {
     const body = fc.array(fc.oneof(fc.maxSafeNat(), fc.string(), fc.boolean(), fc.constant(null)));
-    fc.assert(
+    await fc.assert(
       fc.property(body, fc.nat(20), (value, offset) => {
         const bytes = encodeRecord(kind, value);
         const room = new Uint8Array(offset + bytes.length + 7);
@@ -55,8 +55,8 @@ describe('record', () => {
     );
   });
 
-  it('survives bodies that are no MessagePack', () => {
-    fc.assert(
+  it('survives bodies that are no MessagePack', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (body) => {
         const bytes = sealed(Uint8Array.of(...encodeRecord(kind, null).subarray(0, 9), ...body));
         expect([undefined, 'CLORTHO_CORRUPT']).toContain(codeOf(() => decodeRecord(kind, bytes, 'here')));

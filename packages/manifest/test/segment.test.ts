@@ -1,5 +1,5 @@
 import { allSteps } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Edit } from '../src/edit.ts';
 import { composeSegments, type Segment, segmentOf, TOKEN_WINDOW, tokenAt } from '../src/segment.ts';
@@ -25,9 +25,9 @@ function composeInAnyOrder(from: number, edits: readonly Edit[], picks: readonly
 }
 
 describe('segments', () => {
-  it('have the effect of their edits, composed in any grouping', () => {
+  it('have the effect of their edits, composed in any grouping', async () => {
     const picks = fc.array(fc.nat(1000), { minLength: 12, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(editHistories(12), fc.nat(1000), picks, ({ edits, live }, cut, order) => {
         const from = cut % edits.length;
         const before = edits.slice(0, from).reduce(applyChange, new Map() as ShardFiles);

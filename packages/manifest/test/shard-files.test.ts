@@ -1,5 +1,5 @@
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { FileEntry } from '../src/file-entry.ts';
 import { allFiles, applyChange, type ShardFiles } from '../src/shard-files.ts';
@@ -26,8 +26,8 @@ function expectOrdered(files: ShardFiles): void {
 }
 
 describe('applying edits', () => {
-  it('keeps exactly the live files, each in its tier and in order', () => {
-    fc.assert(
+  it('keeps exactly the live files, each in its tier and in order', async () => {
+    await fc.assert(
       fc.property(editHistories(12), ({ edits, live }) => {
         let files: ShardFiles = new Map();
         for (const [index, edit] of edits.entries()) {

@@ -1,5 +1,5 @@
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeRecord } from '../src/record.ts';
 import {
@@ -19,8 +19,8 @@ const maps = fc
   .map((splits) => newShardMap(splits.sort(compareBytes)));
 
 describe('shard map', () => {
-  it('routes every key to the range that holds it', () => {
-    fc.assert(
+  it('routes every key to the range that holds it', async () => {
+    await fc.assert(
       fc.property(maps, fc.uint8Array({ maxLength: 4, max: 3 }), (map, wanted) => {
         const linear = map.splits.filter((split) => compareBytes(split, wanted) <= 0).length;
         expect(shardPosition(map, wanted)).toBe(linear);
@@ -43,8 +43,8 @@ describe('shard map', () => {
     expect(() => evenSplits(257)).toThrow('one byte has 256 values to split at');
   });
 
-  it('comes back as it was encoded', () => {
-    fc.assert(
+  it('comes back as it was encoded', async () => {
+    await fc.assert(
       fc.property(maps, (map) => {
         expect(decodeShardMap(encodeShardMap(STORE, map), STORE)).toEqual(map);
       }),

@@ -1,6 +1,6 @@
 import { seededRandom } from '@clortho/base';
 import { memoryObjectStore } from '@clortho/object-store';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { encodeHead, encodeSegment } from '../src/codec.ts';
 import type { ManifestContext } from '../src/manifest-context.ts';
@@ -33,7 +33,7 @@ describe('loading a state', () => {
   it('gives the same files from nothing, from any older state, and as the writer has them', async () => {
     const looks = fc.array(fc.boolean(), { minLength: 90, maxLength: 90 });
     await fc.assert(
-      fc.asyncProperty(editHistories(90), looks, fc.integer(), async ({ edits, live }, looksAt, seed) => {
+      fc.property(editHistories(90), looks, fc.integer(), async ({ edits, live }, looksAt, seed) => {
         const context = memoryContext(seededRandom(seed));
         let [state] = (await createShards(context.registers)) as [ShardState];
         let follower: ShardState | undefined;
@@ -66,7 +66,7 @@ describe('loading a state', () => {
       states.push(await commitMany(context, states.at(-1) as ShardState, 11));
     expect(states.some(({ head }) => head.segments.length > 1)).toBe(true);
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(30), { minLength: 10 }), async (order) => {
+      fc.property(fc.array(fc.nat(30), { minLength: 10 }), async (order) => {
         const load = pinnedStateLoader(context);
         let last: readonly string[] = [];
         for (const pick of order) {

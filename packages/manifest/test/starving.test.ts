@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeRecord } from '../src/record.ts';
 import { decodeStarving, encodeStarving, STARVING_RECORD } from '../src/starving.ts';
 import { codeOf, expectDamageRefused } from './support/damage.ts';
 
 describe('starving changes', () => {
-  it('come back as they were encoded', () => {
+  it('come back as they were encoded', async () => {
     const change = fc.record({ token: fc.string(), shards: fc.array(fc.nat(999_999)) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change), (drawn) => {
         expect(decodeStarving(encodeStarving(drawn))).toEqual(drawn);
       }),

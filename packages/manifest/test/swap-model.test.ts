@@ -5,7 +5,7 @@
 import { idSource, isClorthoError, type Random, randomBelow, seededRandom } from '@clortho/base';
 import { memoryObjectStore } from '@clortho/object-store';
 import { memoryRegisterStore } from '@clortho/registers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { decodeHead } from '../src/codec.ts';
 import type { Head } from '../src/head.ts';
@@ -77,7 +77,7 @@ async function write(
   for (let index = 0; index < COMMITS; index += 1) {
     const commit = writer * COMMITS + index;
     const shards = someOf(SHARDS, random);
-    for (let done = false; !done; ) {
+    for (let done = false; !done;) {
       await pause(random);
       known = await persist(() => readStates(context, STORE, SHARDS, known));
       const fence = randomBelow(random, 3) === 0 ? await persist(() => fenceVersion(context)) : undefined;
@@ -203,7 +203,7 @@ describe('writers over an unreliable network', () => {
     const told = { applied: 0, lost: 0, unknown: 0, unavailable: 0 };
     let repliesLost = 0;
     await fc.assert(
-      fc.asyncProperty(fc.integer(), async (seed) => {
+      fc.property(fc.integer(), async (seed) => {
         const run = await simulate(seed, swapHeads);
         expect(run.faults).toEqual([]);
         for (const attempt of run.attempts) told[attempt.told] += 1;

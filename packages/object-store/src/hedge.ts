@@ -76,10 +76,7 @@ export function hedge(
   ): Promise<T> => {
     let sentMs: number | undefined;
     let mayHedge = true;
-    let tellSent = (): void => undefined;
-    const sent = new Promise<void>((resolve) => {
-      tellSent = resolve;
-    });
+    const { promise: sent, resolve: tellSent } = Promise.withResolvers<void>();
     const first = send(both, {
       onSend() {
         if (sentMs !== undefined) return;
@@ -121,8 +118,7 @@ export function hedge(
   return {
     run(signal, send, bytes = 0) {
       const size = Math.ceil(Math.log2(Math.max(1, bytes / SMALL_BYTES)) / 2);
-      const durations = bySize.get(size) ?? new Durations();
-      bySize.set(size, durations);
+      const durations = bySize.getOrInsertComputed(size, () => new Durations());
       const answered = new AbortController();
       return withEither(answered.signal, signal, (both) => race(send, durations, answered, both));
     },

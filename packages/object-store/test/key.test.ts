@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkKey, compareKeys, isKey } from '../src/key.ts';
 
 const text = fc.string({ unit: 'binary' }).filter((value) => value.isWellFormed());
 
-test('keys compare as their UTF-8 bytes', () => {
-  fc.assert(
+test('keys compare as their UTF-8 bytes', async () => {
+  await fc.assert(
     fc.property(text, text, text, (shared, left, other) => {
       const expected = Buffer.compare(Buffer.from(shared + left), Buffer.from(shared + other));
       expect(Math.sign(compareKeys(shared + left, shared + other))).toBe(expected);

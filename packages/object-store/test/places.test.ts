@@ -1,6 +1,6 @@
 /** Lanes to the same places. */
 import { virtualClock } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HEDGES, type Lane, NO_GET, places } from '../src/backend/places.ts';
 
@@ -39,7 +39,7 @@ test('no more than so many run, each lane in order, and who gave up takes no pla
     abortMs: fc.option(fc.nat(20)),
   });
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 4 }), fc.array(request), async (count, requests) => {
+    fc.property(fc.integer({ min: 1, max: 4 }), fc.array(request), async (count, requests) => {
       const clock = virtualClock();
       const inPlace = places(count);
       const begun = { get: [] as number[], merge: [] as number[], other: [] as number[] };

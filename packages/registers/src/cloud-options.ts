@@ -78,8 +78,3 @@ export function attemptContext(name: string, options: CloudOptions, closed: () =
   const { retry: policy = RETRY_DEFAULT, clock = systemClock, random = systemRandom } = options;
   return { name, policy, clock, random, closed, looksUpKeys: typeof options.credentials !== 'object' };
 }
-
-/** Silences the SDK's notice about Node 20, which this package supports; to be called before the SDK is loaded. */
-export function silenceSdkNotice(): void {
-  process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] ??= 'true';
-}

@@ -1,5 +1,5 @@
 import { isClorthoError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeEnvelope, encodeEnvelope } from '../src/envelope.ts';
 
@@ -15,16 +15,16 @@ describe('envelope', () => {
     expect(Buffer.from(bytes).toString('hex')).toBe('434c524701ac020102037d6f722e');
   });
 
-  it('returns what was put in', () => {
-    fc.assert(
+  it('returns what was put in', async () => {
+    await fc.assert(
       fc.property(registers, (register) => {
         expect(decodeEnvelope(register.key, encodeEnvelope(register))).toEqual(register);
       }),
     );
   });
 
-  it('is refused when cut, changed or found under another key', () => {
-    fc.assert(
+  it('is refused when cut, changed or found under another key', async () => {
+    await fc.assert(
       fc.property(registers, fc.nat(), fc.integer({ min: 1, max: 255 }), (register, place, flip) => {
         const bytes = encodeEnvelope(register);
         const changed = bytes.slice();

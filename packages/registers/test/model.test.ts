@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lmdbRegisterStore } from '../src/lmdb/lmdb.ts';
 import { memoryRegisterStore } from '../src/memory.ts';
@@ -41,7 +41,7 @@ const steps: fc.Arbitrary<readonly Step[]> = fc.array(
 describe('registers agree with the model', () => {
   it('in memory', async () => {
     await fc.assert(
-      fc.asyncProperty(steps, async (run) => void (await agrees(memoryRegisterStore(), run))),
+      fc.property(steps, async (run) => void (await agrees(memoryRegisterStore(), run))),
       { numRuns: 200 },
     );
   });
@@ -51,7 +51,7 @@ describe('registers agree with the model', () => {
     let runs = 0;
     try {
       await fc.assert(
-        fc.asyncProperty(steps, async (run) => {
+        fc.property(steps, async (run) => {
           runs += 1;
           const directory = join(root, String(runs));
           const model = await agrees(await lmdbRegisterStore(directory, { create: true }), run);

@@ -1,6 +1,6 @@
 import { ClorthoError, type ErrorCode, encodeUtf8 } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { memoryRegisterStore } from '../src/memory.ts';
 import type { Register, RegisterStore } from '../src/register-store.ts';
@@ -137,7 +137,7 @@ test('whatever is written when, a watch ends up with the last versions and never
     fc.record({ waitMs: fc.integer({ min: 0, max: 250 }) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 30 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 30 }), async (steps) => {
       const store = memoryRegisterStore();
       const clock = virtualClock();
       const abort = new AbortController();

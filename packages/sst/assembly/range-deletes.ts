@@ -49,7 +49,7 @@ export function deletedAt(timestamp: i64): i64 {
   if (timestamp >= newest) return NUMBER_MAX;
   let oldest = newest;
   for (let node = leaf; node > 0; node >>= 1) {
-    for (let low = startOf(node), high = startOf(node + 1); low < high; ) {
+    for (let low = startOf(node), high = startOf(node + 1); low < high;) {
       const middle = (low + high) >> 1;
       if (timestampAt(middle) <= timestamp) low = middle + 1;
       else {

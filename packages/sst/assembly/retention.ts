@@ -45,7 +45,7 @@ export function isReadable(start: i64, end: i64): bool {
   const until = min(end, start + ttl);
   if (until > horizon) return start < until;
   let low: usize = 0;
-  for (let high = pinCount; low < high; ) {
+  for (let high = pinCount; low < high;) {
     const middle = (low + high) >> 1;
     if (load<f64>(pins + 8 * middle) < <f64>start) low = middle + 1;
     else high = middle;

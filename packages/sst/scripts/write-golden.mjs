@@ -1,26 +1,14 @@
 /**
  * Writes the golden files of the format version that this build writes: those that are not there yet.
  *
- *     node packages/sst/scripts/write-golden.mjs          after a build; on a Node with zstd for all of them
+ *     node packages/sst/scripts/write-golden.mjs          after a build
  *
  * A golden file shows what was once written, and stays as it is: this script never overwrites one. Beside every `.sst`
  * lies a `.json` with the options of the writer and what the file holds, as it was put in. Bytes are text of one
  * character per byte there, or a list of such texts and [text, times]; an end of `null` is none.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import {
-  bloom,
-  codecNames,
-  countBy,
-  DELETE,
-  distinct,
-  encodeSst,
-  MERGE,
-  minMax,
-  NEVER,
-  PUT,
-  Sst,
-} from '@clortho/sst';
+import { bloom, countBy, DELETE, distinct, encodeSst, MERGE, minMax, NEVER, PUT, Sst } from '@clortho/sst';
 
 const FOLDER = new URL('../test/golden/', import.meta.url);
 /** Where a file has the version, from its end. */
@@ -179,7 +167,6 @@ for (const [name, golden] of Object.entries(cases)) write(name, golden);
 
 function write(name, { about, options = {}, timestamp, rows, rangeDeletes = [] }) {
   const written = { ...PLAIN, ...options };
-  if (!codecNames.includes(written.codec)) return say(name, 'left out: this runtime does not have the codec');
   const collectors = (written.collectors ?? []).map(([kind, ...facts]) => COLLECTORS[kind](...facts));
   const { bytes, summary } = encodeSst(
     rows.map(([key, time, end, kind, value]) => ({

@@ -1,5 +1,5 @@
 import { compareBytes, type Hash64, hashBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codecNames } from '../src/codec/registry.ts';
 import { bloom } from '../src/collector/bloom.ts';
@@ -70,7 +70,7 @@ function statisticsOf({ properties }: NaiveFile, bytes: readonly Uint8Array[]): 
 describe('reader and naive decoder', () => {
   it('find the same in any file', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         rowsArbitrary(60),
         rangeDeletesArbitrary,
         timestampArbitrary,
@@ -122,9 +122,9 @@ describe('reader and naive decoder', () => {
     );
   });
 
-  it('get the same answers of a filter, for keys that are there and for others', () => {
+  it('get the same answers of a filter, for keys that are there and for others', async () => {
     const hash: Hash64 = { low: 0, high: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         rowsArbitrary(40),
         optionsArbitrary,
@@ -147,8 +147,8 @@ describe('reader and naive decoder', () => {
 });
 
 describe('the writer', () => {
-  it('keeps the rules for writers', () => {
-    fc.assert(
+  it('keeps the rules for writers', async () => {
+    await fc.assert(
       fc.property(
         rowsArbitrary(60),
         rangeDeletesArbitrary,

@@ -1,5 +1,5 @@
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { WorkMemory } from '../src/block/work-memory.ts';
 import type { CodecName } from '../src/codec/codec.ts';
@@ -54,7 +54,7 @@ function cursorOf(sst: Sst, how: string) {
 describe('a file', () => {
   it('gives back its rows in both directions', async () => {
     await fc.assert(
-      fc.asyncProperty(rowsArbitrary(), optionsArbitrary, openArbitrary, async (rows, options, how) => {
+      fc.property(rowsArbitrary(), optionsArbitrary, openArbitrary, async (rows, options, how) => {
         const { bytes } = encodeSst(rows, options);
         const cursor = cursorOf(await openAs(how, bytes), how);
         expect(await forward(cursor, cursor.seekFirst())).toEqual(rows.map(textOf));
@@ -66,7 +66,7 @@ describe('a file', () => {
 
   it('finds the first row at or after a key and timestamp, and the last row before a key', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         rowsArbitrary(),
         optionsArbitrary,
         openArbitrary,
@@ -97,7 +97,7 @@ describe('a file', () => {
 
   it('comes back from either end', async () => {
     await fc.assert(
-      fc.asyncProperty(rowsArbitrary(20), optionsArbitrary, async (rows, options) => {
+      fc.property(rowsArbitrary(20), optionsArbitrary, async (rows, options) => {
         fc.pre(rows.length > 0);
         const cursor = Sst.openBytes(encodeSst(rows, options).bytes).cursor();
         expect(cursor.next()).toBe(ROW);
@@ -118,7 +118,7 @@ describe('a file', () => {
 
   it('summarises what it holds, the same to its writer and its reader', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         rowsArbitrary(),
         rangeDeletesArbitrary,
         optionsArbitrary,
@@ -165,7 +165,7 @@ describe('a file', () => {
 
   it('stores no timestamps when told so, and shows the one it is opened with', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         rowsArbitrary(),
         rangeDeletesArbitrary,
         timestampArbitrary,

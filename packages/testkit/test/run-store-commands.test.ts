@@ -21,11 +21,14 @@ const families: Record<string, ModelFamily> = {
 const splits = [Uint8Array.of(0x61), Uint8Array.of(0xff)];
 
 describe('store commands', () => {
-  it('are as long and as large as is asked for, with the settings that fast-check comes with', () => {
+  it('are as long and as large as is asked for, with the settings that fast-check comes with', async () => {
     const settings = fc.readConfigureGlobal();
     onTestFinished(() => fc.configureGlobal(settings));
     fc.resetConfigureGlobal();
-    const drawn = fc.sample(storeCommands({ commandsMax: 80, operationsMax: 40 }), { numRuns: 50, seed: 1 });
+    const drawn = await fc.sample(storeCommands({ commandsMax: 80, operationsMax: 40 }), {
+      numRuns: 50,
+      seed: 1,
+    });
     const batches = drawn.flat().flatMap((command) => (command.type === 'write' ? [command.operations] : []));
     expect(Math.max(...drawn.map(({ length }) => length))).toBeGreaterThan(60);
     expect(Math.max(...batches.map(({ length }) => length))).toBe(40);
@@ -33,7 +36,7 @@ describe('store commands', () => {
 
   it('find nothing wrong with a right store with external time', async () => {
     await fc.assert(
-      fc.asyncProperty(storeCommands({ families }), async (commands) => {
+      fc.property(storeCommands({ families }), async (commands) => {
         const model = referenceModel({ families, splits });
         await runStoreCommands(commands, { open: modelStore({ families, splits }), model, time: 'external' });
       }),
@@ -43,7 +46,7 @@ describe('store commands', () => {
 
   it('find nothing wrong with a right store with clock time', async () => {
     await fc.assert(
-      fc.asyncProperty(storeCommands({ families, advanceMsMax: 2 }), async (commands) => {
+      fc.property(storeCommands({ families, advanceMsMax: 2 }), async (commands) => {
         const clock = virtualClock();
         const now = (): number => clock.now();
         await runStoreCommands(commands, {
@@ -57,14 +60,13 @@ describe('store commands', () => {
     );
   });
 
-  it('are of every kind asked for, and of no other', () => {
-    const typesOf = (arbitrary: fc.Arbitrary<StoreCommand[]>): string[] => {
-      const types = fc
-        .sample(arbitrary, { numRuns: 200, seed: 1 })
-        .flatMap((commands) => commands.map(({ type }) => type));
+  it('are of every kind asked for, and of no other', async () => {
+    const typesOf = async (arbitrary: fc.Arbitrary<StoreCommand[]>): Promise<string[]> => {
+      const drawn = await fc.sample(arbitrary, { numRuns: 200, seed: 1 });
+      const types = drawn.flat().map(({ type }) => type);
       return [...new Set(types)].sort();
     };
-    expect(typesOf(storeCommands({ without: ['reopen', 'compact', 'snapshot'] }))).toEqual([
+    expect(await typesOf(storeCommands({ without: ['reopen', 'compact', 'snapshot'] }))).toEqual([
       'get',
       'getMany',
       'history',
@@ -76,7 +78,7 @@ describe('store commands', () => {
       'truncate',
       'write',
     ]);
-    expect(typesOf(storeCommands({ advanceMsMax: 1 }))).toHaveLength(14);
+    expect(await typesOf(storeCommands({ advanceMsMax: 1 }))).toHaveLength(14);
   });
 });
 
@@ -207,8 +209,8 @@ describe('a caller that overwrites its bytes', () => {
     history: (key, given) => copies(store.history(key.slice(), given)),
   });
   const check = (shared: Fault, overwrite: boolean) =>
-    fc.check(
-      fc.asyncProperty(storeCommands({ without: ['snapshot', 'split'] }), (commands) => {
+    outcomeOf(
+      fc.property(storeCommands({ without: ['snapshot', 'split'] }), (commands) => {
         const open = modelStore({
           fault: (store, model) => ({ ...copying(store), ...shared(store, model) }),
         });
@@ -363,8 +365,8 @@ describe('store commands catch a store that', () => {
   });
 
   it('shrinks to a handful of commands', async () => {
-    const outcome = await fc.check(
-      fc.asyncProperty(storeCommands({ families }), async (commands) => {
+    const outcome = await outcomeOf(
+      fc.property(storeCommands({ families }), async (commands) => {
         const open = modelStore({ families, ...mutants['takes a merge for a put'] });
         await runStoreCommands(commands, { open, model: referenceModel({ families }), time: 'external' });
       }),
@@ -378,8 +380,8 @@ async function expectCaught(
   opener: () => () => Promise<StoreUnderTest>,
   shards: readonly Uint8Array[] = [],
 ): Promise<void> {
-  const outcome = await fc.check(
-    fc.asyncProperty(storeCommands({ families }), async (commands) => {
+  const outcome = await outcomeOf(
+    fc.property(storeCommands({ families }), async (commands) => {
       const model = referenceModel({ families, splits: shards });
       await runStoreCommands(commands, { open: opener(), model, time: 'external' });
     }),
@@ -392,4 +394,12 @@ async function expectCaught(
 function isSameKey(left: ModelOperation, right: ModelOperation): boolean {
   if (left.type === 'deleteRange' || right.type === 'deleteRange') return false;
   return left.family === right.family && Buffer.compare(left.key, right.key) === 0;
+}
+
+/** Runs a property and tells how it went, where `fc.assert` would throw. */
+async function outcomeOf<T>(property: fc.Property<T>, options: fc.Parameters<T>): Promise<fc.RunDetails<T>> {
+  const { promise, resolve } = Promise.withResolvers<fc.RunDetails<T>>();
+  const plugins = [() => ({ onAllRunsComplete: resolve })];
+  await fc.assert(property, { ...options, noDefaultPlugins: true, plugins });
+  return promise;
 }

@@ -18,7 +18,7 @@ export function groupedPuts(
   let next: Promise<unknown> | undefined;
   let current: Promise<unknown> = Promise.resolve();
   const send = async (): Promise<unknown> => {
-    for (let count = 0; count < waiting.length; ) {
+    for (let count = 0; count < waiting.length;) {
       count = waiting.length;
       await systemClock.sleep(0);
     }

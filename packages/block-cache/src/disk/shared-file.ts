@@ -79,7 +79,7 @@ function ioOf(file: CacheFile): FileIo {
 }
 
 async function readFully(file: CacheFile, target: Uint8Array, position: number): Promise<number> {
-  for (let filled = 0; filled < target.length; ) {
+  for (let filled = 0; filled < target.length;) {
     const bytes = await file.read(filled === 0 ? target : target.subarray(filled), position + filled);
     if (bytes === 0) return filled;
     filled += bytes;
@@ -88,7 +88,7 @@ async function readFully(file: CacheFile, target: Uint8Array, position: number):
 }
 
 async function writeFully(file: CacheFile, bytes: Uint8Array, position: number): Promise<void> {
-  for (let written = 0; written < bytes.length; ) {
+  for (let written = 0; written < bytes.length;) {
     const more = await file.write(bytes.subarray(written), position + written);
     if (more === 0) throw new ClorthoError('CLORTHO_UNAVAILABLE', 'the file system writes nothing');
     written += more;

@@ -56,7 +56,7 @@ export class ManualClock implements Clock {
   }
   /** Lets time pass, and everything happen that follows from it. */
   async pass(ms: number): Promise<void> {
-    for (const end = this.ms + ms; this.ms < end; ) {
+    for (const end = this.ms + ms; this.ms < end;) {
       this.ms += 100;
       for (const [wake, at] of this.sleeps) if (at <= this.ms && this.sleeps.delete(wake)) wake();
       await new Promise(setImmediate);

@@ -18,9 +18,9 @@ import { MemoryFiles } from './memory-files.ts';
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
 describe('any budget and page size', () => {
-  it('have a layout within the budget that wastes little of it', () => {
+  it('have a layout within the budget that wastes little of it', async () => {
     const budget = fc.oneof(fc.nat(10_000_000), fc.integer({ min: 0, max: 2 ** 50 }));
-    fc.assert(
+    await fc.assert(
       fc.property(budget, fc.integer({ min: PAGE, max: 256 * PAGE }), (bytesMax, pageBytes) => {
         const slotBytes = 4096 * Math.ceil(pageBytes / 4064);
         const geometry = geometryOf(bytesMax, pageBytes);

@@ -3,15 +3,7 @@ import type { CacheFile, CacheFileSystem } from '../../src/index.ts';
 
 /** Which call is about to be made. */
 export type Call =
-  | 'open'
-  | 'read'
-  | 'write'
-  | 'links'
-  | 'close'
-  | 'makeDirectory'
-  | 'list'
-  | 'link'
-  | 'remove';
+  'open' | 'read' | 'write' | 'links' | 'close' | 'makeDirectory' | 'list' | 'link' | 'remove';
 
 /** What becomes of a call: an error of the system with this code, or only so many bytes of a read or write. */
 export type Fault = string | { readonly bytes: number } | undefined;

@@ -131,14 +131,14 @@ const steps = fc.array(step, { maxLength: 40 });
 describe('any sequence of calls', () => {
   it('with restarts, kills, cut and flipped bytes returns what is right, or nothing', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 12 }), steps, (pages, steps) => run(pages, steps, [])),
+      fc.property(fc.integer({ min: 1, max: 12 }), steps, (pages, steps) => run(pages, steps, [])),
       { numRuns: 150 },
     );
   });
 
   it('on a disk that fails at any call returns what is right, or nothing', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 12 }), steps, tape, (pages, steps, faults) =>
+      fc.property(fc.integer({ min: 1, max: 12 }), steps, tape, (pages, steps, faults) =>
         run(pages, steps, faults),
       ),
       { numRuns: 150 },
@@ -147,7 +147,7 @@ describe('any sequence of calls', () => {
 
   it('keeps everything while everything fits one set', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.shuffledSubarray(objects, { minLength: 1 }), async (chosen) => {
+      fc.property(fc.shuffledSubarray(objects, { minLength: 1 }), async (chosen) => {
         const { cache, files } = await opened(12);
         await Promise.all(chosen.map((each) => cache.put(each, 0, bytesOf(each, 0, each.bytes))));
         for (const reader of [cache, (await opened(12, {}, files)).cache]) {

@@ -20,12 +20,12 @@ const slotOf = (of: PageKey, bytes: Uint8Array, before = 0xee): Buffer =>
   Buffer.from(encodeSectors(of, bytes, Buffer.alloc(5 * SECTOR, before)));
 
 describe('the sectors of a page', () => {
-  it('give back any range of it, and are little more', () => {
+  it('give back any range of it, and are little more', async () => {
     const nearAnEnd = fc.tuple(fc.nat(4), fc.integer({ min: -1, max: 1 })).map(([n, by]) => n * PAYLOAD + by);
     const place = fc.oneof(fc.nat(PAGE), nearAnEnd).map((at) => Math.max(0, at));
-    fc.assert(
-      fc.property(place, place, place, (...places) => {
-        const [start, end, length] = places.sort((left, right) => left - right);
+    await fc.assert(
+      fc.property(fc.tuple(place, place, place), (places) => {
+        const [start, end, length] = places.toSorted((left, right) => left - right) as typeof places;
         fc.pre(start < end);
         const stored = slotOf(key, payload.subarray(0, length)).subarray(...storedRange([start, end]));
         expect(stored.length).toBeLessThan(((end - start) / PAYLOAD + 2) * SECTOR);

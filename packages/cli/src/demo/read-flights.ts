@@ -47,7 +47,7 @@ export function readFlights(path: string): FlightSource {
       return header !== undefined && 'rows' in header ? header.rows : 0;
     },
     async *chunks(rowsWanted) {
-      for (let rows = 0; ; ) {
+      for (let rows = 0; ;) {
         const message = await receive();
         if (message === undefined || 'rows' in message) return;
         rows += message.minutes.length;

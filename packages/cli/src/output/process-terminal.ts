@@ -55,10 +55,7 @@ export function processTerminal(): Terminal {
   };
 }
 
-/**
- * Node has sockets for terminals and pipes, and in a worker a stream without a descriptor. `fstatSync` would tell as well,
- * but what it finds of a pipe misleads the imports that follow: Node 20 takes symbolic links for files then.
- */
+/** Node has sockets for terminals and pipes, and in a worker a stream without a descriptor. */
 function isFile(stream: Writable & { readonly fd?: number }): boolean {
   return stream.fd !== undefined && !(stream instanceof Socket);
 }
@@ -66,6 +63,6 @@ function isFile(stream: Writable & { readonly fd?: number }): boolean {
 /** A full disk takes a part of the bytes and refuses the rest only when asked again, which the streams of Node do not do. */
 function writeWhole(fd: number, text: string): true {
   const bytes = Buffer.from(text);
-  for (let written = 0; written < bytes.length; ) written += writeSync(fd, bytes, written);
+  for (let written = 0; written < bytes.length;) written += writeSync(fd, bytes, written);
   return true;
 }

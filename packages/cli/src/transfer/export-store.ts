@@ -115,7 +115,7 @@ async function writeSsts(
     let rows = 0;
     for (const { name, codec } of families) {
       const rest = rowsOf(name)[Symbol.asyncIterator]();
-      for (let next = await rest.next(); next.done !== true; ) {
+      for (let next = await rest.next(); next.done !== true;) {
         const path = join(directory, `${String(made.length + 1).padStart(6, '0')}.sst`);
         // The writer of SSTs replaces what it finds, so it must find a file of this export.
         await (await open(path, 'wx')).close();

@@ -8,17 +8,17 @@ const state = fc.record({
   worstDelay: fc.integer({ min: -(2 ** 15), max: 2 ** 15 - 1 }),
 });
 
-test('a state survives its encoding', () => {
-  fc.assert(
+test('a state survives its encoding', async () => {
+  await fc.assert(
     fc.property(state, (one) => {
       expect(decodeAirportState(encodeAirportState(one))).toEqual(one);
     }),
   );
 });
 
-test('merging is associative, as compaction needs it', () => {
+test('merging is associative, as compaction needs it', async () => {
   const { merge } = airportOperator;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(state, state, state), (states) => {
       const [a, b, c] = states.map(encodeAirportState) as [Uint8Array, Uint8Array, Uint8Array];
       expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)));

@@ -7,8 +7,8 @@ import { formatMoment } from '../../src/output/format.ts';
 /** The last microsecond that a safe integer holds. */
 const MICROS_MAX = Number.MAX_SAFE_INTEGER;
 
-test('every printed moment is read as the same microsecond', () => {
-  fc.assert(
+test('every printed moment is read as the same microsecond', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: MICROS_MAX }), (timestamp) => {
       const parsed = parseMoment(formatMoment(timestamp));
       expect(parsed).toBe(timestamp);

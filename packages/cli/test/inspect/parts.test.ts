@@ -1,17 +1,17 @@
 import { bloom, countBy, distinct, encodeSst, minMax, NEVER, PUT, Sst } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { measureFilter } from '../../src/inspect/measure-filter.ts';
 import { recogniseStatistics } from '../../src/inspect/recognise-statistics.ts';
 import { proportional } from '../../src/inspect/render-layout.ts';
 import { timestampRange, timestampText } from '../../src/inspect/timestamp-text.ts';
 
-test('the picture has one character for everything that is there, and shares the rest by size', () => {
+test('the picture has one character for everything that is there, and shares the rest by size', async () => {
   const sizes = fc.array(fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 2 ** 40 })), {
     minLength: 1,
     maxLength: 7,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, fc.integer({ min: 20, max: 200 }), (bytes, total) => {
       fc.pre(bytes.some((size) => size > 0));
       const widths = proportional(bytes, total);

@@ -9,7 +9,7 @@
  *     filtered    files of several keys, some of which a filter lets go, merged for that while others write and split
  *     anything    all of that
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Choice, Schedule, Setting, Step } from './schedule.ts';
 
 /** How often each kind of step is drawn, against the others. */

@@ -9,10 +9,10 @@
  * With CLORTHO_TOTALS=FILE the totals go there as JSON, too.
  */
 import { writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { schedules } from './arbitraries.ts';
 import { frozenSchedules } from './frozen-schedules.ts';
 import type { hunt } from './hunt.ts';
@@ -46,23 +46,21 @@ async function runAll(): Promise<boolean> {
   let steps = 0;
   let answers = 0;
   const jobs = { committed: 0, partial: 0, moves: 0, refused: 0, lost: 0, beside: 0 };
-  const property = fc.asyncProperty(schedules, async (schedule) => {
+  const property = fc.property(schedules, async (schedule) => {
     const counts = await runSchedule(schedule);
     answers += counts.answers;
     steps += schedule.steps.length;
     for (const name of Object.keys(jobs) as (keyof typeof jobs)[]) jobs[name] += counts[name];
   });
+  const count: fc.Plugin<[Schedule]> = () => ({ onAllRunsComplete: ({ numRuns }) => void (done += numRuns) });
   let failure: string | undefined;
   while (done < runs && failure === undefined) {
     const numRuns = Math.min(CHUNK_RUNS, runs - done);
     // Every chunk is drawn from a seed of its own, so that it can be run again alone.
-    const result = await fc.check(property, {
-      numRuns,
-      seed: seed + done,
-      ...(done === 0 ? { examples } : {}),
+    const options = { numRuns, seed: seed + done, examples: done === 0 ? examples : [], plugins: [count] };
+    await fc.assert(property, options).catch((error: Error) => {
+      failure = `${error.message}\n${textOf(error.cause)}`;
     });
-    if (result.failed) failure = `${fc.defaultReportMessage(result)}\n${textOf(result.errorInstance)}`;
-    done += result.numRuns;
     if (failure === undefined && done < runs) say(`${done} of ${runs} schedules, 0 failed`);
   }
   if (failure !== undefined) process.stderr.write(`${failure}\n`);
@@ -94,7 +92,7 @@ async function runMutants(): Promise<boolean> {
 
 /** Hunts a mutant in a copy of its own. */
 async function preyOf(mutant: Mutant, index: number): Promise<Awaited<ReturnType<typeof hunt>>> {
-  const compiled = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
+  const compiled = join(import.meta.dirname, '..', '..');
   const path = mutatedCopy(compiled, join(compiled, '..', 'mutant', String(index)), mutant);
   const copy = (await import(pathToFileURL(path).href)) as { readonly hunt: typeof hunt };
   return copy.hunt(seed, MUTANT_RUNS_MAX, !values.random);

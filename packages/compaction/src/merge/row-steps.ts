@@ -40,7 +40,7 @@ export class RowSteps implements MergeSteps {
     const cursor = this.#cursor;
     const group = this.#group;
     const until = this.read + ROWS_PER_LOOK;
-    for (let bytes = 0; this.read < until && bytes < BYTES_PER_LOOK && !this.isAtEnd; ) {
+    for (let bytes = 0; this.read < until && bytes < BYTES_PER_LOOK && !this.isAtEnd;) {
       if (this.#step === ROW && !group.begun) {
         const lone = this.#outputs.copyLone(cursor);
         this.read += lone.length;

@@ -168,7 +168,8 @@ export class MergeThreads implements Threads {
   async #send(task: WorkerTask | undefined): Promise<WorkerOutcome> {
     let outcome: Promise<WorkerOutcome>;
     try {
-      outcome = this.#pool.run(task, { transferList: task === undefined ? [] : [task.port] });
+      // Piscina takes the type of the list from the last overload of `postMessage`, which has options in its place.
+      outcome = this.#pool.run(task, { transferList: (task === undefined ? [] : [task.port]) as never });
     } catch (error) {
       // No thread could be made. Piscina leaves the task where nobody would hear what becomes of it.
       this.#waiting.takeBack();
@@ -198,12 +199,11 @@ export class MergeThreads implements Threads {
 
 async function load(): Promise<{ readonly Pool: typeof Piscina; readonly filename: string }> {
   // A bundle of CommonJS has no URL, and webpack copies that one file under another name.
-  const url =
-    typeof import.meta.url === 'string' ? new URL('./merge-worker-entry.cjs', import.meta.url) : undefined;
+  const url = typeof import.meta.url === 'string' ? new URL('./merge-worker.js', import.meta.url) : undefined;
   // Piscina would start whatever is called `worker.js` beside a bundle.
-  if (url?.pathname.endsWith('/merge-worker-entry.cjs') !== true || !existsSync(url))
+  if (url?.pathname.endsWith('/merge-worker.js') !== true || !existsSync(url))
     throw new Error(
-      'merge-worker-entry.cjs is missing, as in a bundle: leave @clortho/* outside of it, or ignore this',
+      'merge-worker.js is missing, as in a bundle: leave @clortho/* outside of it, or ignore this',
     );
   checkDescriptors();
   const { Piscina: Pool } = await import('piscina');

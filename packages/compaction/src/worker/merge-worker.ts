@@ -1,7 +1,7 @@
 /**
  * The worker's side: executes one merge, with input and output through the caller's thread, but for the bytes of drafts.
  *
- * Loaded by the pool from the built package, through `merge-worker-entry.cts`.
+ * Loaded by the pool from the built package.
  */
 import { abortedError, freeMemory, systemClock, throwIfAborted } from '@clortho/base';
 import { FOOTER_BYTES, SparePieces } from '@clortho/sst';

@@ -21,10 +21,7 @@ export async function runInWorker(
 ): Promise<MergeResult> {
   const { port1: port, port2 } = new MessageChannel();
   const calls = new WorkerCalls(job, io, signal);
-  let refuse: (error: unknown) => void;
-  const refused = new Promise<never>((_, reject) => {
-    refuse = reject;
-  });
+  const { promise: refused, reject: refuse } = Promise.withResolvers<never>();
   port.on('message', (message: WorkerMessage) => {
     if (message.type === 'progress') {
       try {

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { compareBytes, concatBytes, decodeUtf8, encodeUtf8 } from '@clortho/base';
 import { type MinMax, NEVER, PUT, type RangeDelete, type Row, Sst } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   executeMerge,
@@ -136,7 +136,7 @@ describe('executeMerge', () => {
   it('ends files at the fences and keeps what is newest, whether keys are alone or have versions', async () => {
     const keyNumbers = fc.uniqueArray(fc.nat(60), { minLength: 1, maxLength: 40, size: 'max' });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(keyNumbers, { minLength: 1, maxLength: 4 }),
         fc.uniqueArray(fc.nat(60), { maxLength: 5 }),
         fc.constantFrom(1, 150, 100_000),
@@ -211,7 +211,7 @@ describe('executeMerge', () => {
         return over.map(({ timestamp }) => timestamp).sort((left, right) => left - right);
       });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(commit, { minLength: 1, maxLength: 4 }),
         fc.constantFrom(1, 400, 2000),
         async (commits, targetFileBytes) => {

@@ -1,6 +1,6 @@
 /** The median expiry of a file, by a sample of its bytes. */
 import { NEVER } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ExpirySample } from '../../src/merge/expiry-sample.ts';
 
@@ -19,7 +19,7 @@ describe('the median expiry', () => {
     expect(medianOf(1, () => [6.5, 1])).toBe(7);
   });
 
-  it('lies near the middle of rows that expire one after the other', () => {
+  it('lies near the middle of rows that expire one after the other', async () => {
     const property = fc.property(
       fc.integer({ min: 100, max: 20_000 }),
       fc.integer({ min: 1, max: 5000 }),
@@ -27,7 +27,7 @@ describe('the median expiry', () => {
         expect(Math.abs((medianOf(rows, (row) => [row, bytes]) as number) / rows - 0.5)).toBeLessThan(1 / 8);
       },
     );
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   it.each([0, 1, 2, 3])('is not misled by every fourth row, from row %i on', (first) => {

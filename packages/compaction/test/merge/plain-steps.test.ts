@@ -10,7 +10,7 @@ import {
   type Row,
   Sst,
 } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
   type CompactionFile,
@@ -111,7 +111,7 @@ const cases: fc.Arbitrary<Case> = fc.record({
 const KEY = Uint8Array.of(1);
 /** For cases that are written by hand: what does not matter is drawn. */
 const ONE_RUN: Case = {
-  ...(fc.sample(cases, { seed: 1, numRuns: 1 })[0] as Case),
+  ...((await fc.sample(cases, { seed: 1, numRuns: 1 }))[0] as Case),
   rangeDeletes: [],
   job: {},
   versions: 0,
@@ -246,7 +246,7 @@ it('a merge of blocks gives the rows that a merge of rows gives, in files that v
   const begin = vi.spyOn(BlockMerge, 'begin');
   onTestFinished(() => begin.mockRestore());
   await fc.assert(
-    fc.asyncProperty(cases, async (given) => {
+    fc.property(cases, async (given) => {
       begin.mockClear();
       const [plain, others] = await Promise.all([merged(given, true), merged(given, false)]);
       expect(rowsIn(plain)).toEqual(rowsIn(others));

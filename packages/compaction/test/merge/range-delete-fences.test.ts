@@ -1,6 +1,6 @@
 import { compareBytes, EMPTY_BYTES } from '@clortho/base';
 import type { RangeDelete } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { clipRangeDeletes } from '../../src/index.ts';
 import { rangeDeleteFences } from '../../src/merge/range-delete-fences.ts';
@@ -21,11 +21,11 @@ it('cuts ranges that lie apart into files of the size', () => {
   expect(rangeDeleteFences(ranges, 25 * 66)).toEqual([]);
 });
 
-it('leaves no file empty, and at most doubles the ranges, however they overlap', () => {
+it('leaves no file empty, and at most doubles the ranges, however they overlap', async () => {
   const range = fc
     .tuple(fc.nat(100), fc.oneof(fc.nat(2), fc.nat(100)))
     .map(([start, more]) => rangeOf(start, start + 1 + more));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(range, { minLength: 1, maxLength: 200, size: 'max' }),
       fc.integer({ min: 1, max: 2000 }),

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { decodeUtf8, encodeUtf8, equalBytes } from '@clortho/base';
 import { DELETE, END, MERGE, PUT, type RangeDelete, RangeDeleteIndex, type Row } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ArrayCursor } from '../../sim/array-cursor.ts';
 import { EventModel, type Keep } from '../../sim/history/event-model.ts';
@@ -245,7 +245,7 @@ class Family {
   }
 
   #checkShape(): void {
-    const runs = groupBy(
+    const runs = Map.groupBy(
       this.#store.files.filter((file) => file.tier !== 'history'),
       (file) => (file.tier === 'delta' ? `run ${file.run}` : 'current'),
     );
@@ -447,7 +447,7 @@ describe('strategies and merges over files', () => {
   it('keep every readable answer, and come to rest', async () => {
     const { CLORTHO_RUNS } = process.env;
     await fc.assert(
-      fc.asyncProperty(schedules, (schedule) => run(schedule)),
+      fc.property(schedules, (schedule) => run(schedule)),
       {
         numRuns: Number(CLORTHO_RUNS ?? 150),
         examples: EXAMPLES,
@@ -542,17 +542,11 @@ function isCut(plan: Parameters<typeof replacementOf>[0], file: KeyRange): boole
 describe('a broken rule is caught', () => {
   for (const [name, broken] of Object.entries(brokenRules)) {
     it(name, async () => {
-      const result = await fc.check(
-        fc.asyncProperty(schedules, (schedule) => run(schedule, broken)),
+      const checked = fc.assert(
+        fc.property(schedules, (schedule) => run(schedule, broken)),
         { numRuns: 3000, seed: SEED, endOnFailure: true, examples: EXAMPLES },
       );
-      expect(result.failed).toBe(true);
+      await expect(checked).rejects.toThrow('Property failed after');
     });
   }
 });
-
-function groupBy<T>(items: readonly T[], name: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) groups.set(name(item), [...(groups.get(name(item)) ?? []), item]);
-  return groups;
-}

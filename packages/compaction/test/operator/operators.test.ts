@@ -1,5 +1,5 @@
 import { decodeUtf8, encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   builtInOperators,
@@ -14,13 +14,13 @@ const moduleOf = (source: string): string => `data:text/javascript,${encodeURICo
 const invalid = expect.objectContaining({ code: 'CLORTHO_INVALID' });
 
 describe('built-in operators', () => {
-  it('are associative', () => {
+  it('are associative', async () => {
     const float = fc
       .integer({ min: -1000, max: 1000 })
       .map((value) => new Uint8Array(new Float64Array([value]).buffer));
     for (const [name, operator] of builtInOperators) {
       const value = name === 'sum' ? float : fc.uint8Array({ maxLength: 6 });
-      fc.assert(
+      await fc.assert(
         fc.property(value, value, value, (a, b, c) => {
           const left = operator.merge(operator.merge(a, b), c);
           expect(operator.merge(a, operator.merge(b, c))).toEqual(left);

@@ -1,5 +1,5 @@
 /** More runs than a merge can have open: strategies are followed to their end, with several jobs at a time, on files that are only sizes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type CompactionFile,
@@ -36,7 +36,7 @@ function followed(
 ): { readonly merges: MergePlan[]; readonly files: readonly CompactionFile[] } {
   let files = first;
   const merges: MergePlan[] = [];
-  for (let ended = 0; merges.length <= 2 * first.length; ) {
+  for (let ended = 0; merges.length <= 2 * first.length;) {
     const running = merges.slice(ended);
     const plan = running.length < jobs && strategy(stateOf(files, { ...facts, ...underWay(running) }));
     if (plan && plan.kind === 'merge') {
@@ -62,10 +62,10 @@ const writtenBy = (merges: readonly MergePlan[]): number => bytesOf(merges.flatM
 describe('of a kv family', () => {
   const whole = { partBytesMax: Number.POSITIVE_INFINITY };
 
-  it('no merge has more open than it may, and rows are written a few times', () => {
+  it('no merge has more open than it may, and rows are written a few times', async () => {
     const size = fc.oneof(fc.integer({ min: 100, max: 20_000 }), fc.integer({ min: 100, max: 30 * MIB }));
     const sizes = fc.array(size, { minLength: 40, maxLength: 600, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.boolean(), fc.integer({ min: 1, max: 3 }), (bytes, isManual, jobs) => {
         const first = commits(bytes);
         const { merges, files } = followed((isManual ? manualStrategy : kvStrategy)(whole), first, jobs);

@@ -1,6 +1,6 @@
 /** How deep files lie over each other, where the bounds of long keys say less than the files. */
 import { encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CompactionFile } from '../../src/strategy/compaction-file.ts';
 import { depthOf, disjointChains, isAtOrBelow } from '../../src/strategy/overlap.ts';
@@ -23,7 +23,7 @@ it('files of one merge have no key in common, though their bounds have; those of
   expect(depthOf([...merged(7), file(8, 'qq', 'r')])).toBe(2);
 });
 
-it('ranges make as many chains as they lie deep, each disjoint and ascending', () => {
+it('ranges make as many chains as they lie deep, each disjoint and ascending', async () => {
   const range = fc.tuple(fc.nat(20), fc.option(fc.nat(6), { nil: undefined })).map(
     ([lower, more]) =>
       ({
@@ -32,7 +32,7 @@ it('ranges make as many chains as they lie deep, each disjoint and ascending', (
         upper: more === undefined ? more : Uint8Array.of(lower + 1 + more),
       }) as CompactionFile,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(range, { maxLength: 30, size: 'max' }), (files) => {
       const chains = disjointChains(files, (one) => one);
       expect(chains).toHaveLength(depthOf(files));

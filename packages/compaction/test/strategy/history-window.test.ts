@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { historyWindow } from '../../src/index.ts';
 
@@ -6,8 +6,8 @@ const end = fc.integer({ min: -1e15, max: 2 ** 52 });
 const age = fc.nat({ max: 2 ** 51 });
 
 describe('historyWindow', () => {
-  it('holds the end timestamp, aligned to its width', () => {
-    fc.assert(
+  it('holds the end timestamp, aligned to its width', async () => {
+    await fc.assert(
       fc.property(end, age, fc.integer({ min: 1, max: 1e12 }), (endTimestamp, extra, narrowest) => {
         const { start, width } = historyWindow(endTimestamp, endTimestamp + extra, narrowest);
         expect(endTimestamp >= start && endTimestamp < start + width).toBe(true);
@@ -17,8 +17,8 @@ describe('historyWindow', () => {
     );
   });
 
-  it('is replaced by wider windows that contain it as time goes on', () => {
-    fc.assert(
+  it('is replaced by wider windows that contain it as time goes on', async () => {
+    await fc.assert(
       fc.property(end, age, age, (endTimestamp, extra, more) => {
         const early = historyWindow(endTimestamp, endTimestamp + extra, 100);
         const late = historyWindow(endTimestamp, endTimestamp + extra + more, 100);

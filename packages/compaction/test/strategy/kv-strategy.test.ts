@@ -1,5 +1,5 @@
 import { encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   CONTENT_RUNS_EXTRA,
@@ -145,9 +145,9 @@ describe('runs without objects', () => {
     expect(strategy(stateWith('h'.repeat(26)))).toMatchObject({ kind: 'merge', output: 'delta' });
   });
 
-  it('make a merge due wherever there are too many in all', () => {
+  it('make a merge due wherever there are too many in all', async () => {
     const runs = fc.string({ unit: fc.constantFrom('o', 'h'), minLength: 5, maxLength: 26, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(runs, (runs) => {
         const deltaRuns = runs.length - CONTENT_RUNS_EXTRA - 1;
         expect(kvStrategy({ deltaRuns })(stateWith(runs)).kind).toBe('merge');

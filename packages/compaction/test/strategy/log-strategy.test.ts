@@ -34,7 +34,7 @@ function appended(
   for (let commit = 1; commit <= count; commit += 1) {
     const upper = commitOf(commit).run;
     files.push(delta({ id: `f${upper}`, ...commitOf(commit) }));
-    for (let due = strategy(stateOf(files, { upper })); due.kind !== 'nothing'; ) {
+    for (let due = strategy(stateOf(files, { upper })); due.kind !== 'nothing';) {
       const inputs = inputsOf(due);
       files = files.filter((file) => !inputs.includes(file));
       if (due.kind === 'merge') {

@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isReadable } from '../../src/index.ts';
 
-it('a span below the horizon is readable if it holds a pin, of few or many in any order', () => {
+it('a span below the horizon is readable if it holds a pin, of few or many in any order', async () => {
   const time = fc.nat(100);
   const property = fc.property(
     fc.array(time, { maxLength: 30, size: 'max' }),
@@ -13,5 +13,5 @@ it('a span below the horizon is readable if it holds a pin, of few or many in an
       expect(isReadable({ horizon: 1000, pins }, start, start + length)).toBe(holdsOne);
     },
   );
-  fc.assert(property, { numRuns: 1000 });
+  await fc.assert(property, { numRuns: 1000 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rangesOverlap } from '../../src/strategy/runs.ts';
 import { TakenKeys } from '../../src/strategy/taken-keys.ts';
@@ -11,8 +11,8 @@ const range: fc.Arbitrary<KeyRange> = fc
     upper: start + width > 32 ? undefined : Uint8Array.of(start + width),
   }));
 
-it('meets what shares a key with one of the ranges, however they were added', () => {
-  fc.assert(
+it('meets what shares a key with one of the ranges, however they were added', async () => {
+  await fc.assert(
     fc.property(fc.array(range), fc.array(range), fc.array(range), (first, later, asked) => {
       const taken = new TakenKeys(first);
       for (const one of later) taken.add(one);

@@ -1,6 +1,6 @@
 import { decodeUtf8, encodeUtf8 } from '@clortho/base';
 import { BLOCKED, DELETE, END, MERGE, PUT, type Row, type RowCursor, type Step } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ArrayCursor, sortRows } from '../../sim/array-cursor.ts';
 import {
@@ -60,7 +60,7 @@ async function walk(
 describe('collecting the versions of a key', () => {
   it('gives every key once, newest version first, wherever blocks are missing', async () => {
     await fc.assert(
-      fc.asyncProperty(rows, fc.nat({ max: 3 }), async (versions, blockEvery) => {
+      fc.property(rows, fc.nat({ max: 3 }), async (versions, blockEvery) => {
         const expected = new Map<string, string[]>();
         for (const row of sortRows(versions)) {
           const key = decodeUtf8(row.key);
@@ -78,7 +78,7 @@ describe('collecting the versions of a key', () => {
 
   it('keeps with a time what resolving at that time needs', async () => {
     await fc.assert(
-      fc.asyncProperty(rows, fc.nat({ max: 10 }), fc.nat({ max: 3 }), async (versions, asOf, blockEvery) => {
+      fc.property(rows, fc.nat({ max: 10 }), fc.nat({ max: 3 }), async (versions, asOf, blockEvery) => {
         const visible = versions.filter((row) => row.timestamp <= asOf);
         const whole = new ArrayCursor(visible);
         const expected = (await walk(whole, whole.seekFirst(), collectGroup)).filter(

@@ -1,18 +1,18 @@
 /** Versions that let go of their blocks. */
 import { NEVER, PUT, type RowPosition } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { historyOf, VersionGroup } from '../../src/index.ts';
 
 const BLOCK_BYTES = 100;
 
-it('versions that are detached, some at a time, keep key and values, and no block of which they have little', () => {
+it('versions that are detached, some at a time, keep key and values, and no block of which they have little', async () => {
   const block = fc.record({
     bytes: fc.uint8Array({ minLength: BLOCK_BYTES, maxLength: BLOCK_BYTES }),
     lengths: fc.array(fc.nat(20), { minLength: 1, maxLength: 4 }),
     isLastOfRound: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(block, { minLength: 1 }), (blocks) => {
       const group = new VersionGroup();
       const values: Uint8Array[] = [];

@@ -174,7 +174,11 @@ it('a thread that exits while it loads leaves its merge to the caller, who is wa
   const pool = (await machineOf(2)).pool();
   const warned = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => warned.mockRestore());
-  process.once('worker', (worker) => void worker.terminate());
+  let exited: Promise<number> | undefined;
+  process.once('worker', (worker) => {
+    exited = worker.terminate();
+  });
   expect((await pool.run(job, io)).rowsRead).toBe(200);
+  await exited;
   expect(warned.mock.lastCall?.[0]).toMatch('exited while it loaded');
 });

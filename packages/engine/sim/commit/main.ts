@@ -11,7 +11,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { countOf, say } from '../command-line.ts';
 import { runFleet } from './fleet.ts';
@@ -32,7 +31,7 @@ const { values } = parseArgs({
     json: { type: 'boolean', default: false },
   },
 });
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const compiled = dirname(here);
 const packages = join(compiled, '..', '..', '..');
 const seed = countOf('seed', values.seed);

@@ -21,14 +21,7 @@ import { between, pick, pickWeighted } from './draw.ts';
 
 /** What a client may do. */
 export type Action =
-  | 'batch'
-  | 'putIf'
-  | 'transact'
-  | 'latest'
-  | 'scan'
-  | 'past'
-  | 'snapshot'
-  | 'compactPinned';
+  'batch' | 'putIf' | 'transact' | 'latest' | 'scan' | 'past' | 'snapshot' | 'compactPinned';
 
 /** How calls of one kind of process travel. */
 export interface Journey {

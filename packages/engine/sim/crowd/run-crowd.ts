@@ -12,7 +12,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isError } from '@clortho/base';
-import type { ScanRow } from '@clortho/engine';
 import { isHeads } from '../commit/draw.ts';
 import { keepOnce, openOnce, recover, writeOnce } from './changes.ts';
 import { answerOf } from './questions.ts';
@@ -69,8 +68,7 @@ async function problemsAtRest(world: World): Promise<string[]> {
   if (findings.length > 0) return findings.map(({ message }) => `at rest: ${message}`);
   const problems: string[] = [];
   for (const [, family] of scenario.families.filter(([, name]) => name !== 'fleeting')) {
-    const rows: ScanRow[] = [];
-    for await (const row of store.scan({ family })) rows.push(row);
+    const rows = await Array.fromAsync(store.scan({ family }));
     if (!areEqual(answerOf(rows), answerOf(model.scan(family, {}))))
       problems.push(`at rest, other rows: family=${family}`);
   }

@@ -9,14 +9,7 @@
  * - Everything comes from the seed.
  */
 import { encodeUtf8, isClorthoError, type Random, seededRandom } from '@clortho/base';
-import {
-  type MinMax,
-  type OpenOptions,
-  open,
-  type ScanRow,
-  type Statistics,
-  type Store,
-} from '@clortho/engine';
+import { type MinMax, type OpenOptions, open, type Statistics, type Store } from '@clortho/engine';
 import { type ModelOperation, type ReferenceModel, referenceModel } from '@clortho/testkit';
 import { between, isHeads, pick, pickWeighted } from '../commit/draw.ts';
 
@@ -127,8 +120,7 @@ async function differenceOf(
       };
       for (const prune of [undefined, { mayMatch, where }]) {
         const actual = await told(async () => {
-          const rows: ScanRow[] = [];
-          for await (const row of store.scan({ family, asOf, reverse, prune })) rows.push(row);
+          const rows = await Array.fromAsync(store.scan({ family, asOf, reverse, prune }));
           return rows.map(rowText).join(' ');
         });
         const expected = await told(() => {

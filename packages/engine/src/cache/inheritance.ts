@@ -107,7 +107,7 @@ export class Inheritance {
 export function neighboursOf(ranks: readonly Rank[]): Stretch[] {
   const stretches: Stretch[] = [];
   for (let first = 0, end = 0; first < ranks.length; first = end + 1) {
-    for (end = first; end < ranks.length && ranks[end] !== 'absent'; ) end += 1;
+    for (end = first; end < ranks.length && ranks[end] !== 'absent';) end += 1;
     if (end > first) stretches.push({ first, end });
   }
   return stretches;

@@ -221,7 +221,7 @@ export class StoredFiles {
   keep(file: StoredFile, bytes: Uint8Array): boolean {
     if (file.content !== undefined) return false;
     const { disk } = this.#context;
-    void disk?.put(this.#cached(file), 0, bytes).catch(ignoreClosed);
+    disk?.put(this.#cached(file), 0, bytes).catch(ignoreClosed);
     return disk !== undefined;
   }
 

@@ -179,8 +179,7 @@ async function afterOthers(
   load: () => Promise<number>,
   signal: AbortSignal | undefined,
 ): Promise<number> {
-  const loads = loading.get(sst) ?? new Map<Promise<number>, KeyInterval>();
-  loading.set(sst, loads);
+  const loads = loading.getOrInsertComputed(sst, () => new Map<Promise<number>, KeyInterval>());
   const others = [...loads].filter(([, keys]) => !isEmptyInterval(intersectIntervals(keys, interval)));
   if (others.length > 0) await abortable(Promise.allSettled(others.map(([other]) => other)), signal);
   const own = load();

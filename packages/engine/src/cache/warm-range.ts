@@ -82,7 +82,7 @@ async function warmFiles(
   const done = new Set<string>();
   const sums = { bytes: 0, missingBytes: 0 };
   let view = await context.source.atLeast({ atLeast: undefined });
-  for (const restarts: string[] = []; ; ) {
+  for (const restarts: string[] = []; ;) {
     const left = partsOf(context, view, range).filter(({ file }) => !done.has(file.id));
     const filesTotal = done.size + left.length;
     const onBrought = ({ file }: Part, brought: Brought): void => {

@@ -9,7 +9,7 @@ import type { RegisterStore } from '@clortho/registers';
 import type { CollectorDefinition } from '@clortho/sst';
 import type { FamilyOptions } from '../options.ts';
 import { SharedRounds } from '../shared-rounds.ts';
-import { bindFamily, checkCodecs, type Family, newFamilyRecord } from './family.ts';
+import { bindFamily, type Family, newFamilyRecord } from './family.ts';
 import {
   DEFAULT_FAMILY,
   decodeStoreRecord,
@@ -139,7 +139,6 @@ export class Catalog {
     let number = Math.max(...record.families.map((family) => family.number));
     const added: FamilyRecord[] = [];
     for (const [name, options] of missing) added.push(await newFamilyRecord(++number, name, options));
-    checkCodecs(added);
     const next = { ...record, families: [...record.families, ...added] };
     const value = encodeStoreRecord(next);
     // An unknown outcome reaches the caller: creating the families again finds them, or creates them.

@@ -18,7 +18,7 @@ import {
   type RowFilter,
   type VersionRules,
 } from '@clortho/compaction';
-import { type CollectorDefinition, checkCollectors, codecByName, type RangeDeletes } from '@clortho/sst';
+import { type CollectorDefinition, checkCollectors, type RangeDeletes } from '@clortho/sst';
 import { timestampOf } from '../input/time.ts';
 import type { FamilyKind, FamilyOptions, RetentionOptions } from '../options.ts';
 import { guardedFilter } from './filter-guard.ts';
@@ -54,15 +54,6 @@ interface BoundFunctions {
   readonly operator: MergeOperator | undefined;
   readonly filter: RowFilter | undefined;
   readonly collectors: readonly CollectorDefinition[];
-}
-
-/**
- * Checks that families can be written to before they are created: their codec cannot be changed.
- *
- * @throws {ClorthoError} `CLORTHO_UNSUPPORTED` if this runtime does not have the codec.
- */
-export function checkCodecs(records: readonly FamilyRecord[]): void {
-  for (const { codec } of records) codecByName(codec);
 }
 
 /**

@@ -69,7 +69,7 @@ export class Answers {
 
   /** Tells the next callers, until their batches come to `most` bytes. */
   #giveSome(most: number): void {
-    for (let bytes = 0; bytes < most && this.#commits.length > 0; ) {
+    for (let bytes = 0; bytes < most && this.#commits.length > 0;) {
       const { callers, result } = this.#commits[0] as Commit;
       const caller = callers[this.#told] as Caller;
       this.#told += 1;

@@ -177,7 +177,7 @@ export class Committer {
     if (this.#underway.size > 0 && !this.#wasCut && gathers()) await this.#committing;
     if (!(await this.#answers.given()) || !gathers()) return;
     const beganMs = this.#clock.monotonic();
-    for (let count = 0; isSmall() && count < this.#queue.batches.length; ) {
+    for (let count = 0; isSmall() && count < this.#queue.batches.length;) {
       const isCrowd = this.#queue.batches.length - count >= CROWD_BATCHES;
       if (this.#clock.monotonic() - beganMs >= (isCrowd ? CROWD_MS_MAX : GATHER_MS_MAX)) return;
       count = this.#queue.batches.length;

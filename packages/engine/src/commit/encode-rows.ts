@@ -88,7 +88,7 @@ export class RowEncoder {
     if (blocks === undefined) {
       const count = rows.order.length;
       const step = Math.min(ROWS_PER_LOOK, Math.ceil((count * BYTES_PER_LOOK) / expectedBytes));
-      for (let row = 0; row < count; ) {
+      for (let row = 0; row < count;) {
         row = appendRows(writer, rows, row, Math.min(row + step, count));
         if (writer.hasLargeBlock) await pace.run(writer.flushInSteps());
         if (pace.isDue()) await pace.pause();

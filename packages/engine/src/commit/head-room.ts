@@ -67,7 +67,7 @@ export class HeadRoom {
     if (this.#bytesMax === 0 || !view.shards.some(hasObjects)) return chosen;
     const most = this.#mostIn(view);
     const mergeable = files.filter(({ place }) => place.family.record.kind === 'kv');
-    for (const [shard, own] of groupByShard(mergeable)) {
+    for (const [shard, own] of Map.groupBy(mergeable, ({ place }) => place.shard)) {
       const state = stateOfShard(view, shard);
       const bytes = own.reduce((sum, file) => sum + file.bytes.length, 0);
       // Several commits have room: one that takes all of it would send the next ones away.
@@ -135,16 +135,6 @@ export class HeadRoom {
   #mostIn({ shards }: StoreView): number {
     return Math.min(this.#bytesMax, SHARED_BYTES / shards.length);
   }
-}
-
-function groupByShard(files: readonly EncodedRows[]): Map<number, EncodedRows[]> {
-  const groups = new Map<number, EncodedRows[]>();
-  for (const file of files) {
-    const group = groups.get(file.place.shard);
-    if (group === undefined) groups.set(file.place.shard, [file]);
-    else group.push(file);
-  }
-  return groups;
 }
 
 /** What was folded into a checkpoint counts as well: where nothing is merged, contents would gather there without end. */

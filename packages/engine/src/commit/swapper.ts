@@ -119,7 +119,7 @@ export class Swapper {
   ): Promise<WriteResult | undefined> {
     const { manifest, keeper, tables, heads } = this.#context;
     const { reads: readsIn, timestamp: named } = group[0] as Pending;
-    const written = groupByShard(uploads);
+    const written = Map.groupBy(uploads, ({ file }) => file.place.shard);
     const reads = readsIn?.(view) ?? [];
     const touched = new Set([...written.keys(), ...reads]);
     if ([...touched].some((shard) => stateOfShard(view, shard) === undefined)) return undefined;
@@ -223,15 +223,4 @@ function versionOf(view: StoreView, shard: number): number | undefined {
 /** Returns what all callers of a group are told: one object, which none of them may change. */
 function resultOf(timestamp: number, token: CommitToken): WriteResult {
   return Object.freeze({ timestamp, token: Object.freeze(token) });
-}
-
-function groupByShard(uploads: readonly Upload[]): Map<number, Upload[]> {
-  const groups = new Map<number, Upload[]>();
-  for (const upload of uploads) {
-    const { shard } = upload.file.place;
-    const group = groups.get(shard);
-    if (group === undefined) groups.set(shard, [upload]);
-    else group.push(upload);
-  }
-  return groups;
 }

@@ -41,8 +41,6 @@ export interface FamilyOperations {
 /** The bytes that are set aside at first, at most; from there on it doubles. */
 const FIRST_BYTES_MAX = 1024 * 1024;
 const NO_RANGES: readonly RangeOperation[] = [];
-/** Node 20 looks up a method of a typed array for every call, even in optimised code. */
-const setBytes = Reflect.get(Uint8Array.prototype, 'set');
 
 /** Gathers operations, copying their bytes. */
 export class OperationsBuilder implements FamilyOperations {
@@ -122,8 +120,8 @@ export class OperationsBuilder implements FamilyOperations {
       // Bytes that were transferred look like none.
       if (keyLength === 0 || valueLength === 0 || end + keyLength + valueLength > limit) break;
       if (keyLength > KEY_BYTES_MAX || valueLength > VALUE_BYTES_MAX) break;
-      setBytes.call(bytes, key, end);
-      setBytes.call(bytes, value, end + keyLength);
+      bytes.set(key, end);
+      bytes.set(value, end + keyLength);
       offsets[2 * count + 1] = end + keyLength;
       end += keyLength + valueLength;
       count += 1;

@@ -6,7 +6,7 @@
  *   what an interrupted creation left is taken over by the next.
  * - Of several processes that create a store at the same time, one does; all see the same store afterwards.
  */
-import { ClorthoError, compareBytes, type IdSource, isClorthoError, type Random } from '@clortho/base';
+import { ClorthoError, compareBytes, type IdSource, type Random } from '@clortho/base';
 import {
   decodeHead,
   encodeHead,
@@ -20,7 +20,7 @@ import {
   type ShardMap,
 } from '@clortho/manifest';
 import { REGISTERS_PER_CALL_MAX, type RegisterStore } from '@clortho/registers';
-import { checkCodecs, newFamilyRecord } from '../catalog/family.ts';
+import { newFamilyRecord } from '../catalog/family.ts';
 import { DEFAULT_FAMILY, encodeStoreRecord, STORE_KEY, type StoreRecord } from '../catalog/record.ts';
 import { ownedKeyBytes } from '../input/bytes.ts';
 import type { OpenOptions } from '../options.ts';
@@ -61,21 +61,13 @@ export async function createStore(
 }
 
 /**
- * Checks what the options would create, before anything is touched. Returns why it cannot be created here although it can be
- * opened, if that is so.
+ * Checks what the options would create, before anything is touched.
  *
  * @throws {ClorthoError} `CLORTHO_INVALID` if the shards, the time or a family are malformed.
  */
-export async function checkNewStore(options: OpenOptions): Promise<ClorthoError | undefined> {
+export async function checkNewStore(options: OpenOptions): Promise<void> {
   splitKeys(options.shards ?? 1);
-  const { families } = await newRecord('', options);
-  try {
-    checkCodecs(families);
-  } catch (error) {
-    if (isClorthoError(error, 'CLORTHO_UNSUPPORTED')) return error;
-    throw error;
-  }
-  return undefined;
+  await newRecord('', options);
 }
 
 /**

@@ -3,7 +3,6 @@ import {
   abortable,
   ClorthoError,
   equalBytes,
-  isClorthoError,
   presentIds,
   type Random,
   systemClock,
@@ -50,7 +49,7 @@ export async function open(url: string | URL, given: OpenOptions = {}): Promise<
   checkOptions(given);
   const options: OpenOptions = { ...ownedOptions(given), onEvent: given.onEvent && safely(given.onEvent) };
   throwIfAborted(options.signal);
-  const opened = openChecked(ownedLocation(parseStoreUrl(String(url))), options);
+  const opened = openAt(ownedLocation(parseStoreUrl(String(url))), options);
   try {
     return await abortable(opened, options.signal);
   } catch (error) {
@@ -60,18 +59,9 @@ export async function open(url: string | URL, given: OpenOptions = {}): Promise<
   }
 }
 
-async function openChecked(location: StoreLocation, options: OpenOptions): Promise<Store> {
-  const obstacle = await checkNewStore(options);
-  const isWanted = options.create !== 'never' && options.readOnly !== true;
-  try {
-    return await openAt(location, options, isWanted && obstacle === undefined);
-  } catch (error) {
-    if (isWanted && obstacle !== undefined && isClorthoError(error, 'CLORTHO_NOT_FOUND')) throw obstacle;
-    throw error;
-  }
-}
-
-async function openAt(location: StoreLocation, options: OpenOptions, mayCreate: boolean): Promise<Store> {
+async function openAt(location: StoreLocation, options: OpenOptions): Promise<Store> {
+  await checkNewStore(options);
+  const mayCreate = options.create !== 'never' && options.readOnly !== true;
   const clock = options.clock ?? systemClock;
   const random = options.random ?? systemRandom;
   const backends = await openBackends(location, options, clock, random, mayCreate);

@@ -136,7 +136,7 @@ export class KeyVersions {
   /** Returns the files that are opened next, the newest first. */
   #nextFiles(): FileEntry[] {
     const files: FileEntry[] = [];
-    for (let room = this.#bytes; room > 0 && files.length < this.#left.length; ) {
+    for (let room = this.#bytes; room > 0 && files.length < this.#left.length;) {
       const file = this.#left.at(-1 - files.length) as FileEntry;
       files.push(file);
       room -= Math.max(FILE_BYTES_MIN[file.tier], file.bytes / file.blocks);

@@ -43,8 +43,7 @@ export function byLoad(blocked: readonly Running[]): Group[] {
   const files = new Map<string | undefined, Map<number, Running[]>>();
   for (const running of blocked) {
     const { file, block } = running.lookup;
-    const blocks = files.get(file?.id) ?? new Map<number, Running[]>();
-    files.set(file?.id, blocks);
+    const blocks = files.getOrInsertComputed(file?.id, () => new Map<number, Running[]>());
     const group = blocks.get(block);
     if (group === undefined) blocks.set(block, [running]);
     else group.push(running);

@@ -196,8 +196,7 @@ export class Lookups<T> {
   }
 
   #count({ file, block }: Lookup): void {
-    const blocks = this.#loaded.get(file?.id) ?? new Set<number>();
-    this.#loaded.set(file?.id, blocks);
+    const blocks = this.#loaded.getOrInsertComputed(file?.id, () => new Set<number>());
     this.#loads += 1;
     if (blocks.has(block)) this.#repeats += 1;
     else blocks.add(block);

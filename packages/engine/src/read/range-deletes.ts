@@ -109,7 +109,7 @@ export async function loadRangeDeletes(
 function groupsOf(delta: readonly FileEntry[]): Group[] {
   const files = delta.filter((file) => file.rangeDeletes > 0).reverse();
   const found: Group[] = [];
-  for (let first = 0, left = countOf(files); first < files.length; ) {
+  for (let first = 0, left = countOf(files); first < files.length;) {
     const group = keptGroup(files, first, left) ?? newGroup(files.slice(first, groupEnd(files, first, left)));
     found.push(group);
     first += group.files.length;

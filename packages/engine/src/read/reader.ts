@@ -275,7 +275,7 @@ export class Reader {
     const family = this.#context.family(options.family);
     let below = NEVER;
     let listed = 0;
-    for (const restarts = emptyArray<string>(); ; ) {
+    for (const restarts = emptyArray<string>(); ;) {
       const state = stateOf(view, key);
       try {
         for (const page of this.#historyIn(state, family, key, options, below)) {
@@ -399,7 +399,7 @@ export class Reader {
     let view = this.#viewNow(options) ?? (await this.#viewFor(options));
     const family = this.#context.family(options.family);
     const now = this.#nowOf(family);
-    for (const restarts = emptyArray<string>(); ; ) {
+    for (const restarts = emptyArray<string>(); ;) {
       try {
         const settled = asOf === undefined ? undefined : await this.#settle(view, options, [key]);
         const state = stateOf(settled?.view ?? view, key);
@@ -502,7 +502,7 @@ export class Reader {
     read: (view: StoreView) => T | Promise<T>,
   ): Promise<T> {
     let view = first;
-    for (const restarts = emptyArray<string>(); ; ) {
+    for (const restarts = emptyArray<string>(); ;) {
       try {
         return await read(view);
       } catch (error) {

@@ -272,7 +272,7 @@ export class Transaction {
     let next = keys.next().value;
     const wanted = how.limit + (next === undefined ? 0 : SPARE_ROWS);
     let read = 0;
-    for (let stored = own.undeleted(interval, reverse); stored !== undefined; ) {
+    for (let stored = own.undeleted(interval, reverse); stored !== undefined;) {
       let covered = 0;
       let isLeft = false;
       const limit = read === 0 && Number.isFinite(wanted) ? wanted : undefined;

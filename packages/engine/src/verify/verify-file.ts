@@ -123,7 +123,7 @@ async function lostRows(
 
 /** Returns the versions of a key; `undefined` if nobody can tell. */
 async function allOf(read: () => HistoryPages): Promise<readonly HistoryEntry[] | undefined> {
-  for (const restarts: string[] = []; ; ) {
+  for (const restarts: string[] = []; ;) {
     try {
       const all: HistoryEntry[] = [];
       for (const page of read()) {

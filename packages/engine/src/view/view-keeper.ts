@@ -121,10 +121,8 @@ export class ViewKeeper {
    */
   async viewOtherThan(view: StoreView, signal: AbortSignal): Promise<void> {
     if (this.#view !== view) return;
-    let stop = (): void => undefined;
-    const changed = new Promise<void>((resolve) => {
-      stop = this.onChange(() => resolve());
-    });
+    const { promise: changed, resolve } = Promise.withResolvers<void>();
+    const stop = this.onChange(() => resolve());
     await abortable(changed, signal).finally(stop);
   }
 

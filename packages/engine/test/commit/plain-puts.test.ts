@@ -1,7 +1,7 @@
 /** Puts of bytes that follow each other are taken by a loop of their own, and nothing that is wrong or different slips through it. */
 import { decodeUtf8, encodeUtf8 } from '@clortho/base';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Family } from '../../src/catalog/family.ts';
 import { type Operation, open } from '../../src/index.ts';
@@ -46,7 +46,7 @@ function transferred(): Uint8Array {
 }
 
 describe('among puts of bytes', () => {
-  it('every operation comes to what it does among puts of text', () => {
+  it('every operation comes to what it does among puts of text', async () => {
     const text = fc.string({ maxLength: 30, size: 'max' });
     const family = fc.constantFrom(undefined, undefined, undefined, 'default', 'other');
     const put = { type: fc.constant('put'), key: text, value: text, family };
@@ -57,7 +57,7 @@ describe('among puts of bytes', () => {
       fc.record({ type: fc.constant('deleteRange'), start: fc.constant(''), end: text, family }),
     );
     const batch = fc.array(operation, { minLength: 1, maxLength: 60, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(batch, { maxLength: 3 }), (batches) => {
         expect(parsed(batches.map((one) => one.map(inBytes)))).toEqual(parsed(batches));
       }),

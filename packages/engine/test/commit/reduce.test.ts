@@ -2,7 +2,7 @@
 import { allSteps, concatBytes, decodeUtf8, encodeUtf8 } from '@clortho/base';
 import { newShardMap } from '@clortho/manifest';
 import { DELETE, MERGE, PUT } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../../src/api.ts';
 import type { Family } from '../../src/catalog/family.ts';
@@ -41,7 +41,7 @@ function applied(operations: readonly Operation[]): { rows: string[]; ranges: st
     if (operation.type === 'deleteRange') {
       const { start, end } = operation;
       if (start === end) continue;
-      for (const key of KEYS.filter((one) => one >= start && one < end)) {
+      for (const key of KEYS.filter((one) => one >= String(start) && one < String(end))) {
         outcomes.set(`${family}/${key}`, { isWiped: true });
         (key === start ? starts : inside).add(`${family}/${key}`);
       }
@@ -104,8 +104,8 @@ const group = fc.array(fc.array(operation, { minLength: 1, maxLength: 90, size: 
 });
 
 describe('reducing a group of batches', () => {
-  it('leaves what its operations come to, one row per key, in key order', () => {
-    fc.assert(
+  it('leaves what its operations come to, one row per key, in key order', async () => {
+    await fc.assert(
       fc.property(
         group,
         fc.constantFrom([], ['b'], ['aa', 'c']),

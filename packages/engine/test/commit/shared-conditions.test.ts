@@ -1,7 +1,7 @@
 /** Batches with conditions share commits with others, and come to what they would one after the other. */
 import { ClorthoError, systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type OpenOptions, type Operation, open, type Store } from '../../src/index.ts';
 import { codeOf, rowsOf } from '../support/answers.ts';
@@ -21,7 +21,7 @@ const anyOperation = fc.oneof(
 
 function keysOf(batch: readonly Operation[]): string[] {
   return batch.flatMap((one) =>
-    one.type === 'deleteRange' ? KEYS.filter((key) => key >= one.start) : [one.key as string],
+    one.type === 'deleteRange' ? KEYS.filter((key) => key >= String(one.start)) : [one.key as string],
   );
 }
 
@@ -45,7 +45,7 @@ it('a burst of batches comes to what they do in their order, and a condition has
     size: 'max',
   });
   await fc.assert(
-    fc.asyncProperty(bursts, async (drawn) => {
+    fc.property(bursts, async (drawn) => {
       const batches = drawn.map((batch, at) =>
         batch.map((one) => (one.type === 'put' ? { ...one, value: `${at}` } : one) as Operation),
       );

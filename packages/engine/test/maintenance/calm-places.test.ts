@@ -2,7 +2,7 @@
 import { idAtTime } from '@clortho/base';
 import { kvStrategy } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry, ShardState } from '@clortho/manifest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Family } from '../../src/catalog/family.ts';
 import { CalmPlaces } from '../../src/maintenance/calm-places.ts';
@@ -84,11 +84,11 @@ const STEPS: Readonly<Record<string, (place: Place, amount: number) => Place>> =
 };
 
 describe('a place that was calm', () => {
-  it('is judged by as few files as come to the same plan', () => {
+  it('is judged by as few files as come to the same plan', async () => {
     const step = fc.tuple(fc.constantFrom('commit', 'commit', 'commit', ...Object.keys(STEPS)), fc.nat(400));
     let judged = 0;
     let all = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const calm = new CalmPlaces({ historyBucketMs: WINDOW_MS });
         const strategy = kvStrategy(options);
@@ -122,13 +122,13 @@ describe('a place that was calm', () => {
     ['log of any size', { ...log, retainBytes: 0 }],
     ['log whose rows expire before their window closes', { ...log, windowMs: 1000, retainBytes: 0 }],
     ['log that keeps everything', { ...log, retainMs: 0, retainBytes: 0 }],
-  ])('is not passed over when something is due: %s', (_, record) => {
+  ])('is not passed over when something is due: %s', async (_, record) => {
     const own = { record: { number: 0, ...record } } as unknown as Family;
     const tuning = { historyBucketMs: WINDOW_MS, deltaRuns: 2, runsMax: 8 };
     const strategy = strategyOf(own, tuning);
     const names = ['commit', 'elsewhere', 'rest', ...Object.keys(STEPS)];
     let [passed, due] = [0, 0];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.constantFrom(...names), fc.nat(400)), { maxLength: 60 }), (steps) => {
         const calm = new CalmPlaces(tuning);
         let place: Place = { tree: { delta: [], current: [], history: [] }, upper: 1, horizon: 0 };

@@ -43,7 +43,7 @@ describe('of writers that keep runs piled up', () => {
     );
     const write = async (store: Store, ms: number): Promise<number> => {
       let longestMs = 0;
-      for (const end = clock.monotonic() + ms; clock.monotonic() < end; ) {
+      for (const end = clock.monotonic() + ms; clock.monotonic() < end;) {
         const began = clock.monotonic();
         await store.put(`k${began % 50}`, 'v');
         longestMs = Math.max(longestMs, clock.monotonic() - began);

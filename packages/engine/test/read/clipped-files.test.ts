@@ -2,7 +2,7 @@
 import { encodeUtf8 } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { type Block, type BlockCache, encodeSst, NEVER, PUT, ROW, type Row, Sst } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { GatheredRows } from '../../src/read/gathered-rows.ts';
 import { KnownGaps } from '../../src/read/known-gaps.ts';
@@ -55,8 +55,8 @@ const prune = { mayMatch: () => true, where: () => true };
 
 it.each([{}, { prune }])(
   'every row is found once, in order, the newest of its key, both ways: %o',
-  (options) => {
-    fc.assert(
+  async (options) => {
+    await fc.assert(
       fc.property(fc.array(fileArbitrary, { minLength: 1, maxLength: 5 }), fc.boolean(), (files, reverse) => {
         const ssts = new Map<string, Sst>();
         const newest = new Map<number, number>();

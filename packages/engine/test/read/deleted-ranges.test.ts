@@ -1,6 +1,6 @@
 /** The rough map of range deletes, against the list of all of them. */
 import { encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DeletedRanges } from '../../src/read/deleted-ranges.ts';
 
@@ -34,8 +34,8 @@ function after(all: readonly number[][]): { deleted: DeletedRanges; exact: numbe
   return { deleted, exact };
 }
 
-it('is exact for a few ranges', () => {
-  fc.assert(
+it('is exact for a few ranges', async () => {
+  await fc.assert(
     fc.property(commits(8, 4), (all) => {
       const { deleted, exact } = after(all);
       expect(exact.map((_, key) => deleted.upTo(keyOf(key)))).toEqual(exact);
@@ -43,8 +43,8 @@ it('is exact for a few ranges', () => {
   );
 });
 
-it('forgets no range delete, however many there are', () => {
-  fc.assert(
+it('forgets no range delete, however many there are', async () => {
+  await fc.assert(
     fc.property(commits(20, 90), (all) => {
       const { deleted, exact } = after(all);
       expect(exact.findIndex((timestamp, key) => !deleted.mayCover(keyOf(key), timestamp - 1))).toBe(-1);

@@ -1,5 +1,5 @@
 import { compareBytes, EMPTY_BYTES } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fencesOf } from '../../src/read/fences.ts';
 import { holdsKey, isBelowUpper } from '../../src/read/file-bounds.ts';
@@ -24,8 +24,8 @@ const cases = fc.tuple(bytesUpTo(20), fc.nat(10)).chain(([model, sharedMin]) =>
 );
 
 describe('fences', () => {
-  it('find the files that a look at every one does', () => {
-    fc.assert(
+  it('find the files that a look at every one does', async () => {
+    await fc.assert(
       fc.property(cases, ({ bounds, keys, steps: [stride, width], isOpen }) => {
         const sorted = [...(isOpen ? [EMPTY_BYTES] : []), ...bounds].sort(compareBytes);
         const files = sorted

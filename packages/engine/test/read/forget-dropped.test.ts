@@ -1,6 +1,6 @@
 /** Which files are forgotten when a view is replaced. */
 import { type FamilyFiles, type FileEntry, type ShardState, TIERS } from '@clortho/manifest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Tables } from '../../src/cache/tables.ts';
 import { forgetDropped } from '../../src/view/forget-dropped.ts';
@@ -34,7 +34,7 @@ function forgotten(before: StoreView, after: StoreView, others: readonly StoreVi
   return ids.sort();
 }
 
-test('those that no shard and no other view lists any more', () => {
+test('those that no shard and no other view lists any more', async () => {
   const tree = (family: number): fc.Arbitrary<FamilyFiles> =>
     fc
       .tuple(fc.uniqueArray(fc.nat(600), { maxLength: 250 }), fc.nat(10), fc.nat(120))
@@ -46,7 +46,7 @@ test('those that no shard and no other view lists any more', () => {
   const shards = fc.array(fc.tuple(tree(0), tree(1)), { minLength: 1, maxLength: 4 });
   const view = shards.map((all) => viewOf(all.map((trees, shard) => stateOf(shard, trees))));
   const merge = fc.record({ shard: fc.nat(), tier: fc.constantFrom(...TIERS), files: fc.nat(100) });
-  fc.assert(
+  await fc.assert(
     fc.property(view, fc.array(merge), fc.array(view, { maxLength: 1 }), (first, merges, others) => {
       let before = first;
       for (const { shard, tier, files } of merges) {

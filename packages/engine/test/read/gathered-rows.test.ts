@@ -1,6 +1,6 @@
 /** Rows that were gathered, taken one by one and as chunks, against a list of them. */
 import { type Block, encodeSst, PUT, type Row, Sst } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ScanRow } from '../../src/api.ts';
 import { GatheredRows } from '../../src/read/gathered-rows.ts';
@@ -53,13 +53,13 @@ function gather(into: GatheredRows, moves: readonly Move[], isBackward = false):
 
 const textOf = ({ key, value, timestamp }: ScanRow): string => `${key.join()} ${value.join()} ${timestamp}`;
 
-it('come back in order, however they are taken, and whatever was left of those before them', () => {
+it('come back in order, however they are taken, and whatever was left of those before them', async () => {
   const use = fc.record({
     moves: fc.array(move, { minLength: 1, maxLength: 80, size: 'max' }),
     isBackward: fc.boolean(),
     taken: fc.oneof(fc.constantFrom('chunk' as const, Number.POSITIVE_INFINITY), fc.nat(20)),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(use, { maxLength: 4 }), (uses) => {
       const gathered = new GatheredRows();
       for (const { moves, isBackward, taken } of uses) {

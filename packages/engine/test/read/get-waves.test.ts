@@ -1,7 +1,7 @@
 /** Gets that come together are made in waves while that pays, and answer as they would one by one. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom, systemClock } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open, type ReadOptions, type Store } from '../../src/index.ts';
 import { type Get, GetWaves } from '../../src/read/get-waves.ts';
@@ -82,7 +82,7 @@ describe('waves', () => {
     });
     const anyKey = fc.oneof(fc.uint8Array({ maxLength: 3 }), fc.uint8Array({ maxLength: 256 }));
     await fc.assert(
-      fc.asyncProperty(fc.array(anyKey, { maxLength: 200 }), async (keys) => {
+      fc.property(fc.array(anyKey, { maxLength: 200 }), async (keys) => {
         const expected: string[] = [];
         const answers = keys.map((key, at) =>
           context.run(at, () => {

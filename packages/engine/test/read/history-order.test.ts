@@ -1,11 +1,11 @@
 import type { FileEntry } from '@clortho/manifest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { orderOf } from '../../src/read/history-order.ts';
 
-it('the files that end after a time are those that a filter finds, in its order', () => {
+it('the files that end after a time are those that a filter finds, in its order', async () => {
   const times = fc.array(fc.nat(30), { maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(times, times, (ends, asked) => {
       const history = ends.map((maxEndTimestamp, at) => ({ id: `${at}`, maxEndTimestamp }) as FileEntry);
       for (const timestamp of asked) {

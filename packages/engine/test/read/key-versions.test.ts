@@ -2,7 +2,7 @@
 import { encodeUtf8 } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, encodeSst, PUT, ROW, type Row, type Step } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KeyVersions } from '../../src/read/key-versions.ts';
 import { newTables } from '../support/new-tables.ts';
@@ -55,7 +55,7 @@ async function listed(files: readonly FileEntry[], below: number) {
 it('come each once, newest first', async () => {
   const commits = fc.array(fc.record({ key: fc.nat(2), file: fc.nat(29) }), { maxLength: 120, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(commits, fc.integer({ min: 1, max: 130 }), async (all, below) => {
+    fc.property(commits, fc.integer({ min: 1, max: 130 }), async (all, below) => {
       const expected = all.flatMap(({ key }, at) => (key === 1 && at + 1 < below ? [at + 1] : [])).reverse();
       expect((await listed(filesOf(all, 'history'), below)).map(({ timestamp }) => timestamp)).toEqual(
         expected,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Family } from '../../src/catalog/family.ts';
 import { KnownGaps } from '../../src/read/known-gaps.ts';
@@ -14,9 +14,9 @@ const between = (start: number, end: number) => ({
   end: end > KEYS ? undefined : keyOf(end),
 });
 
-it('a key has the floor of the last gap that was noted over it, or else of the last that met a later one', () => {
+it('a key has the floor of the last gap that was noted over it, or else of the last that met a later one', async () => {
   const note = fc.tuple(fc.nat(2), fc.nat(KEYS), fc.integer({ min: 1, max: KEYS }), fc.nat(9), fc.boolean());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(note, { maxLength: 20 }), fc.nat(9), (notes, asOf) => {
       const gaps = new KnownGaps(1e6, 0);
       const floors = [0, 1, 2].map(() => Array<number | undefined>(KEYS + 1).fill(undefined));

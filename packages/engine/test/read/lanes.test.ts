@@ -1,7 +1,7 @@
 /** Lanes of files: disjoint and in key order, and about as few as the bounds allow where there are many. */
 import { compareBytes } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isOneLane, lanesOf } from '../../src/read/lanes.ts';
 
@@ -19,11 +19,11 @@ function depthOf(files: readonly FileEntry[]): number {
   return Math.max(0, ...files.map(({ lower }) => files.filter((file) => holds(file, lower)).length));
 }
 
-it('every file is in one lane, above those before it; of files in key order, many lanes become few', () => {
+it('every file is in one lane, above those before it; of files in key order, many lanes become few', async () => {
   const file = fc
     .record({ lower: fc.nat(200), keys: fc.integer({ min: 1, max: 40 }), isOpen: fc.nat(20) })
     .map(({ lower, keys, isOpen }) => fileOf(lower, isOpen === 0 ? undefined : lower + keys));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(file, { maxLength: 80, size: 'max' }), fc.boolean(), (files, isSorted) => {
       if (isSorted) files.sort((left, right) => compareBytes(left.lower, right.lower));
       const lanes = lanesOf(files);
@@ -40,11 +40,11 @@ it('every file is in one lane, above those before it; of files in key order, man
   );
 });
 
-it('files in key order are one lane if no key is within the bounds of two', () => {
+it('files in key order are one lane if no key is within the bounds of two', async () => {
   const file = fc
     .tuple(fc.nat(30), fc.integer({ min: 1, max: 6 }))
     .map(([lower, keys]) => fileOf(lower, lower + keys));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(file, { maxLength: 6 }), (files) => {
       files.sort((left, right) => compareBytes(left.lower, right.lower));
       const isOne = depthOf(files) <= 1;

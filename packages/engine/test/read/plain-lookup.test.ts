@@ -17,7 +17,7 @@ import {
   type RowKind,
   Sst,
 } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { HashIndex } from '../../src/cache/hash-index.ts';
 import { StandIns } from '../../src/cache/stand-ins.ts';
@@ -142,17 +142,17 @@ function runsArbitrary(delta: fc.Arbitrary<Run>): fc.Arbitrary<Run[]> {
     .map(([runs, current]) => [...runs, current]);
 }
 
-it('decides every key among puts, deletes and range deletes', () => {
-  fc.assert(
+it('decides every key among puts, deletes and range deletes', async () => {
+  await fc.assert(
     fc.property(runsArbitrary(runArbitrary([PUT, DELETE], true)), (runs) => {
       expect(lookUp(runs)).toEqual(Array.from({ length: KEYS }, (_, number) => expected(runs, number)));
     }),
   );
 });
 
-it('is right or undecided among operands and range deletes', () => {
+it('is right or undecided among operands and range deletes', async () => {
   const delta = fc.oneof(runArbitrary([PUT, DELETE], true), runArbitrary([PUT, MERGE], true));
-  fc.assert(
+  await fc.assert(
     fc.property(runsArbitrary(delta), (runs) => {
       for (const [number, answer] of lookUp(runs).entries())
         expect([expected(runs, number), 'undecided']).toContain(answer);
@@ -167,7 +167,7 @@ it('passes over runs that came after the last write of a key, but not over their
   expect(lookUp([{ ...run, rangeAt: 1 }, run], 98).slice(0, 2)).toEqual([1, 'none']);
 });
 
-it('asks the index for all of current, and is shown no row that bounds hide, or another run has', () => {
+it('asks the index for all of current, and is shown no row that bounds hide, or another run has', async () => {
   const { bytes, summary } = encodeSst(PUTS);
   const tree = { id: 'file', family: 0, tier: 'current', level: 0, run: 0, uniform: false } as const;
   const whole = fileEntryOf(summary, tree);
@@ -177,7 +177,7 @@ it('asks the index for all of current, and is shown no row that bounds hide, or 
   const run = fc.oneof(cut, fc.constant([whole]), fc.constant<FileEntry[]>([]));
   const read = fc.tuple(fc.nat(2), fc.nat(KEYS));
   let direct = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(run, run, run), fc.array(read, { minLength: 50, maxLength: 50 }), (runs, reads) => {
       const sst = Sst.openBytes(bytes);
       const index = newIndex();

@@ -3,7 +3,7 @@ import { systemClock } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import type { RangeDelete } from '@clortho/sst';
 import { RangeDeleteIndex } from '@clortho/sst';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import type { Tables } from '../../src/cache/tables.ts';
 import { RangeDeleteUnion } from '../../src/read/range-delete-union.ts';
@@ -12,7 +12,7 @@ import { loadRangeDeletes, rangeDeletesOf } from '../../src/read/range-deletes.t
 const KEYS = 24;
 const keyOf = (number: number): Uint8Array => Uint8Array.of(number >>> 8, number & 255);
 
-it('a union covers as far as one index does, and claims no later deletion than there was', () => {
+it('a union covers as far as one index does, and claims no later deletion than there was', async () => {
   const range = fc
     .tuple(fc.nat(KEYS), fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 9 }))
     .map(([start, width, timestamp]) => ({ start: keyOf(start), end: keyOf(start + width), timestamp }));
@@ -34,7 +34,7 @@ it('a union covers as far as one index does, and claims no later deletion than t
       }
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 it('many files have few indexes, and each range delete goes into few', async () => {

@@ -1,6 +1,6 @@
 /** Scans backwards take rows by the stretch, as far as range deletes and their own bounds allow. */
 import { decodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { type Operation, open } from '../../src/index.ts';
 import { GatheredRows } from '../../src/read/gathered-rows.ts';
@@ -15,7 +15,7 @@ it('they show what is left, at any time', async () => {
     count: fc.integer({ min: 1, max: 49 }),
     isPut: fc.boolean(),
   });
-  const property = fc.asyncProperty(fc.array(change), fc.constantFrom(...KEYS), async (changes, gte) => {
+  const property = fc.property(fc.array(change), fc.constantFrom(...KEYS), async (changes, gte) => {
     await using store = await open('memory:', QUIET);
     await store.write(putsOf(KEYS));
     await store.compact();

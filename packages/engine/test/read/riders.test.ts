@@ -1,5 +1,5 @@
 /** Calls with thousands of keys, hundreds of them to a block. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type FamilyOptions, type OpenOptions, type Operation, open } from '../../src/index.ts';
 import { text } from '../support/answers.ts';
@@ -110,7 +110,7 @@ it('come to what was written, wherever that lies', async () => {
     cacheBytes: fc.constantFrom(0, 2 ** 16, 2 ** 26),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 3 }), reading, async (changes, how) => {
+    fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), reading, async (changes, how) => {
       const backends = await storeOf(keys);
       await using writer = await open('memory:', { ...quiet, ...backends });
       const values = new Map<string, string | undefined>(keys.map((key) => [key, key]));

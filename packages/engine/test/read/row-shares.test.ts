@@ -1,5 +1,5 @@
 import { encodeUtf8, hashBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { RowShares } from '../../src/read/row-shares.ts';
 
@@ -18,14 +18,14 @@ function put(rows: RowShares, address: Address, since: number, bytes: number): v
   rows.homeOf(...address).put(...address, since, since, 0, VALUE, 0, bytes);
 }
 
-it('gives what was put last or nothing, while shares come and go and different keys have one hash', () => {
+it('gives what was put last or nothing, while shares come and go and different keys have one hash', async () => {
   const step = fc.record({
     kind: fc.constantFrom('put', 'put', 'put', 'put', 'put', 'put', 'remove', 'resize'),
     space: fc.nat(2),
     number: fc.nat(40),
     bytes: fc.nat(60),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 1500, size: 'max' }), (steps) => {
       const rows = new RowShares(6000);
       const model = new Map<string, number>();

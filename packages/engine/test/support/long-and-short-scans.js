@@ -11,7 +11,7 @@ await store.write(
   Array.from({ length: 5000 }, (_, number) => ({ type: 'put', key: keyOf(number), value: 'value' })),
 );
 const kept = [];
-for (const rows = store.scan(); kept.at(-1)?.done !== true; ) kept.push(await rows.next());
+for (const rows = store.scan(); kept.at(-1)?.done !== true;) kept.push(await rows.next());
 for (let scan = 0; scan < LONG; scan += 1) {
   const chunks = store.scan().chunks();
   await chunks.next();

@@ -94,8 +94,7 @@ export class Fetcher {
     for (const [id, other] of this.#underWay) if (other === fetch) this.#underWay.delete(id);
     if (this.#membership.isStopped) return;
     const byTeller = new Map<number, Told[]>();
-    for (const { teller, told } of fetch.next.values())
-      byTeller.set(teller, [...(byTeller.get(teller) ?? []), told]);
+    for (const { teller, told } of fetch.next.values()) byTeller.getOrInsert(teller, []).push(told);
     for (const [teller, list] of byTeller) this.fetch(teller, list);
   }
 

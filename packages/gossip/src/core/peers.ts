@@ -48,7 +48,7 @@ export class ProbeOrder {
   next(context: CoreContext): number | undefined {
     const { view, slot: own } = context;
     // Two turns at most: the rest of this one, and all of the next.
-    for (let turns = 0; turns < 2; ) {
+    for (let turns = 0; turns < 2;) {
       if (this.#index >= this.#size) {
         turns += 1;
         this.#shuffle(context);

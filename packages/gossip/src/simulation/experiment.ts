@@ -164,7 +164,7 @@ function pauseNodes(cluster: SimulatedCluster, options: ExperimentOptions): void
   const random = seededRandom(seed ^ 0x2545f491);
   for (let paused = 0; paused < Math.round(nodes * pausing); paused += 1) {
     const node = randomBelow(random, nodes);
-    for (let at = PAUSE_GAP_MS * randomFraction(random); at < seconds * 1000; ) {
+    for (let at = PAUSE_GAP_MS * randomFraction(random); at < seconds * 1000;) {
       const ms = pauseMsMax * randomFraction(random);
       cluster.at(at, () => cluster.pause(node, ms));
       at += ms + PAUSE_GAP_MS * randomFraction(random);

@@ -219,7 +219,7 @@ class SocketTransport implements Transport {
   #makePlace(): boolean {
     const silent = new Map<string, Socket[]>();
     for (const [socket, { host, isAsked }] of this.#accepted)
-      if (!isAsked) silent.set(host, [...(silent.get(host) ?? []), socket]);
+      if (!isAsked) silent.getOrInsert(host, []).push(socket);
     const [most] = [...silent.values()].sort((left, right) => right.length - left.length);
     const oldest = most?.[0];
     if (oldest === undefined) return false;
@@ -257,7 +257,7 @@ class SocketTransport implements Transport {
       if (!isClorthoError(error, 'CLORTHO_ABORTED')) socket.destroy(error as Error);
     });
     return new Promise((resolve, reject) => {
-      socket.on('data', (chunk) => onChunk(chunk, progress));
+      socket.on('data', (chunk: Buffer) => onChunk(chunk, progress));
       let failure: Error | undefined;
       socket.on('error', (error) => {
         failure = error;

@@ -137,18 +137,7 @@ export interface Join extends Carrier {
 
 /** A message. */
 export type Message =
-  | Ping
-  | Ack
-  | PingRequest
-  | Nack
-  | Rumour
-  | Sync
-  | Same
-  | BucketsAre
-  | Page
-  | Want
-  | Delta
-  | Join;
+  Ping | Ack | PingRequest | Nack | Rumour | Sync | Same | BucketsAre | Page | Want | Delta | Join;
 
 /** No bytes. */
 export const NO_BYTES: Uint8Array = new Uint8Array(0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../src/simulation/simulated-cluster.ts';
 import { FOUND } from '../support/found-schedules.ts';
@@ -10,7 +10,7 @@ const RUNS_MAX = 100;
 
 test.for(MUTANTS)('schedules show it: $name', async (mutant) => {
   const Cluster = await mutatedCluster(mutant);
-  const drawn = [...Object.values(FOUND), ...fc.sample(schedules, { seed: 11, numRuns: RUNS_MAX })];
+  const drawn = [...Object.values(FOUND), ...(await fc.sample(schedules, { seed: 11, numRuns: RUNS_MAX }))];
   const caught = drawn.findIndex((schedule) => runSchedule(Cluster, schedule).length > 0);
   expect(caught).toBeGreaterThanOrEqual(0);
 });

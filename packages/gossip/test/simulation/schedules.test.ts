@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../src/simulation/simulated-cluster.ts';
 import { FOUND } from '../support/found-schedules.ts';
 import { runSchedule, schedules } from '../support/schedule.ts';
 
-test('after whatever happened, members that can reach each other agree', () => {
-  fc.assert(
+test('after whatever happened, members that can reach each other agree', async () => {
+  await fc.assert(
     fc.property(schedules, (schedule) => {
       expect(runSchedule(SimulatedCluster, schedule)).toEqual([]);
     }),

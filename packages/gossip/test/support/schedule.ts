@@ -5,7 +5,7 @@
  * agree with each other and with what each node says of itself.
  */
 import { isClorthoError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { GossipCore } from '../../src/core/gossip-core.ts';
 import type { SimulatedCluster, SimulationOptions } from '../../src/simulation/simulated-cluster.ts';
 
@@ -191,7 +191,7 @@ class Run {
         cluster.block(undefined);
         break;
       case 'wait':
-        for (const end = cluster.nowMs + step.ms; cluster.nowMs < end; ) {
+        for (const end = cluster.nowMs + step.ms; cluster.nowMs < end;) {
           cluster.run(Math.min(end, cluster.nowMs + 1000));
           this.#checkMarks();
         }

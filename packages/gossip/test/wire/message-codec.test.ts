@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Packr } from 'msgpackr';
 import { describe, expect, it } from 'vitest';
 import { decodeItem, memberItem } from '../../src/item/item-codec.ts';
@@ -8,20 +8,22 @@ import { decodeStates, decodeWants, encodeState, encodeWant } from '../../src/wi
 import { items, messages } from './messages.ts';
 
 describe('a message', () => {
-  it('has the size that is counted for it without encoding it', () => {
-    fc.assert(fc.property(messages, (message) => encodeMessage(message).length === messageBytes(message)));
+  it('has the size that is counted for it without encoding it', async () => {
+    await fc.assert(
+      fc.property(messages, (message) => encodeMessage(message).length === messageBytes(message)),
+    );
   });
 
-  it('comes back as it was', () => {
-    fc.assert(
+  it('comes back as it was', async () => {
+    await fc.assert(
       fc.property(messages, (message) => {
         expect(decodeMessage(encodeMessage(message))).toEqual(message);
       }),
     );
   });
 
-  it('comes back as it was, or not at all, when bytes are cut, changed or made up', () => {
-    fc.assert(
+  it('comes back as it was, or not at all, when bytes are cut, changed or made up', async () => {
+    await fc.assert(
       fc.property(messages, fc.nat(), fc.nat(255), (message, at, byte) => {
         const bytes = new Uint8Array(encodeMessage(message));
         expect(decodeMessage(bytes.subarray(0, at % bytes.length))).toBeUndefined();
@@ -30,7 +32,7 @@ describe('a message', () => {
         if (decoded !== undefined) expect(messageBytes(decoded)).toBe(encodeMessage(decoded).length);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 1200 }), (bytes) => {
         const decoded = decodeMessage(bytes);
         if (decoded !== undefined) expect(messageBytes(decoded)).toBe(encodeMessage(decoded).length);
@@ -47,8 +49,8 @@ describe('a message', () => {
 });
 
 describe('an item', () => {
-  it('is encoded once and for all', () => {
-    fc.assert(
+  it('is encoded once and for all', async () => {
+    await fc.assert(
       fc.property(items, (item) => {
         expect(decodeItem(item.bytes)).toEqual(item);
       }),
@@ -79,7 +81,7 @@ describe('an item', () => {
 
 describe('lists of states and wants', () => {
   const number = fc.oneof(fc.nat(200), fc.nat(2 ** 31));
-  it('come back as they were', () => {
+  it('come back as they were', async () => {
     const state = fc.record({
       id: number,
       gen: number,
@@ -88,22 +90,22 @@ describe('lists of states and wants', () => {
       max: number,
       gc: number,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(state), (states) => {
         const bytes = Buffer.concat(states.map((one) => encodeState(one as never)));
         expect(decodeStates(bytes)).toEqual(states);
       }),
     );
     const want = fc.record({ id: number, gen: number, from: number });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(want), (wants) => {
         expect(decodeWants(Buffer.concat(wants.map(encodeWant)))).toEqual(wants);
       }),
     );
   });
 
-  it('are lists or nothing, whatever the bytes', () => {
-    fc.assert(
+  it('are lists or nothing, whatever the bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         for (const list of [decodeStates(bytes), decodeWants(bytes)])
           expect(list === undefined || list.length * 8 <= bytes.length).toBe(true);

@@ -1,5 +1,5 @@
 /** Arbitrary items and messages, of all kinds and sizes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Entry, Item } from '../../src/item/item.ts';
 import { deltaItem, memberItem, valueItem } from '../../src/item/item-codec.ts';
 import type { Status } from '../../src/member/status.ts';

@@ -1,5 +1,5 @@
 import { seededRandom } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_ITEMS } from '../../src/item/item.ts';
 import { clusterTag, memberId } from '../../src/member/member-id.ts';
@@ -89,10 +89,10 @@ describe.each([
     expect(pair.opener.counters).toMatchObject({ wrongMode: 2, accepted: 1 });
   });
 
-  it('is dropped and counted, whatever it is made of', () => {
+  it('is dropped and counted, whatever it is made of', async () => {
     const pair = ends(keys);
     const { counters } = pair.opener;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), fc.boolean(), (bytes, isStream) => {
         expect(pair.opener.open(bytes, 'x', isStream)).toBeUndefined();
       }),
@@ -198,9 +198,9 @@ describe('a keyring', () => {
 });
 
 describe('a replay window', () => {
-  it('accepts every counter at most once, as a set would that forgets what is far behind', () => {
+  it('accepts every counter at most once, as a set would that forgets what is far behind', async () => {
     const counters = fc.array(fc.oneof(fc.nat(50), fc.nat(3 * WINDOW), fc.nat(2 ** 40)), { maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(counters, (list) => {
         const window = new ReplayWindow();
         const seen = new Set<number>();

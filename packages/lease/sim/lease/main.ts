@@ -9,7 +9,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { runFleet } from './fleet.ts';
 import { MUTANTS } from './mutants.ts';
@@ -28,7 +27,7 @@ const { values } = parseArgs({
     mutants: { type: 'boolean', default: false },
   },
 });
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const compiled = dirname(here);
 const packages = join(compiled, '..', '..', '..');
 const first = countOf('seed', values.seed);

@@ -15,14 +15,7 @@ import { resourceKey } from '../record/keys.ts';
  * `failed` by an error that no repetition mends; or the lease itself was `handed over` or `released`.
  */
 export type LossReason =
-  | 'expired'
-  | 'suspended'
-  | 'fenced'
-  | 'replaced'
-  | 'closed'
-  | 'failed'
-  | 'handed over'
-  | 'released';
+  'expired' | 'suspended' | 'fenced' | 'replaced' | 'closed' | 'failed' | 'handed over' | 'released';
 
 /** The right to be the only one, until further notice. */
 export interface Lease extends AsyncDisposable {

@@ -25,8 +25,7 @@ export interface Change {
 
 /** What became of a change; `register` is what was in its way. */
 export type Outcome =
-  | { readonly applied: true }
-  | { readonly applied: false; readonly register: Register | undefined };
+  { readonly applied: true } | { readonly applied: false; readonly register: Register | undefined };
 
 /** What a line needs from outside. */
 export interface LineOptions {

@@ -95,8 +95,8 @@ describe('resources that weigh the same', () => {
     })),
   });
 
-  it('gives everybody its quota, with the fewest moves', () => {
-    fc.assert(
+  it('gives everybody its quota, with the fewest moves', async () => {
+    await fc.assert(
       fc.property(world, (drawn) => {
         const { resources, nodes } = build(drawn);
         const open = nodes.filter(({ draining }) => !draining);
@@ -129,8 +129,8 @@ describe('resources that weigh the same', () => {
     );
   });
 
-  it('comes to the same balance in rounds of few moves, and then rests', () => {
-    fc.assert(
+  it('comes to the same balance in rounds of few moves, and then rests', async () => {
+    await fc.assert(
       fc.property(world, (drawn) => {
         const { resources, nodes } = build(drawn);
         fc.pre(nodes.some(({ draining }) => !draining) && drawn.movesMax > 0);
@@ -154,8 +154,8 @@ describe('resources that weigh the same', () => {
     );
   });
 
-  it('does not depend on the order of its input', () => {
-    fc.assert(
+  it('does not depend on the order of its input', async () => {
+    await fc.assert(
       fc.property(world, (drawn) => {
         const { resources, nodes } = build(drawn);
         const plan = place(resources, nodes, { movesMax: drawn.movesMax });
@@ -210,13 +210,13 @@ describe('resources with loads', () => {
     expect(rounds).toBeLessThan(6);
   });
 
-  it('always comes to rest, and no move makes anybody worse off than it was before', () => {
+  it('always comes to rest, and no move makes anybody worse off than it was before', async () => {
     const arbitrary = fc.record({
       loads: fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 40 }),
       owners: fc.array(fc.nat(6), { minLength: 40, maxLength: 40 }),
       count: fc.integer({ min: 1, max: 5 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, ({ loads, owners, count }) => {
         const nodes = Array.from({ length: count }, (_, index) => ({ name: `n${index}` }));
         let now: PlacementResource[] = loads.map((load, index) => ({

@@ -1,6 +1,6 @@
 /** File entries and edits for tests, made and drawn. */
 import { idAtTime } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Edit } from '../../src/edit.ts';
 import type { FileEntry, FileReference, Tier } from '../../src/file-entry.ts';
 

@@ -77,8 +77,7 @@ export function places(count: number): InPlace {
   };
   return async (lane, task, signal) => {
     throwIfAborted(signal);
-    const own = lanes.get(lane) ?? new Requests(lane, ++turns, count);
-    lanes.set(lane, own);
+    const own = lanes.getOrInsertComputed(lane, () => new Requests(lane, ++turns, count));
     const isFree = own.mayTake(free);
     if (isFree) {
       free -= 1;

@@ -41,7 +41,7 @@ export async function* walkBlobs(root: string, prefix: string, after: string): A
 async function* walk(directory: string, parent: string, wanted: Wanted): AsyncGenerator<ObjectEntry> {
   const entries = (await readEntries(directory, parent, [])).filter((entry) => isWanted(entry, wanted));
   entries.sort((left, right) => compareKeys(left.key, right.key));
-  for (let index = 0; index < entries.length; ) {
+  for (let index = 0; index < entries.length;) {
     const entry = entries[index] as TreeEntry;
     if (entry.isBlob) {
       const group = entries.slice(index, index + STATS_AT_ONCE);

@@ -92,7 +92,7 @@ export async function readRange(
   const batch = batches.enter();
   try {
     if (batch !== undefined) await batch;
-    for (let filled = 0; filled < bytes.length; ) {
+    for (let filled = 0; filled < bytes.length;) {
       const bytesRead = await readPart(descriptor, bytes, filled, start + filled);
       if (bytesRead === 0)
         throw new ClorthoError('CLORTHO_CORRUPT', `blob shrank while it was read: path=${path} end=${end}`);

@@ -172,7 +172,6 @@ async function openClient(
   clock: Clock,
   closing: AbortSignal,
 ): Promise<Omit<S3Attempt, 'options'>> {
-  process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] ??= 'true';
   checkDescriptors();
   const sdk = await import('@aws-sdk/client-s3');
   const { endpoint, credentials, concurrency = CONCURRENCY, requestTimeoutMs = 30_000 } = options;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { blobPath, directoryPath, segmentOf } from '../../src/file/blob-path.ts';
 import { isKey } from '../../src/key.ts';
@@ -20,8 +20,8 @@ const segment = fc
   .map((parts) => parts.join('').replaceAll('/', ''))
   .filter(isKey);
 
-test('a path leads back to its segment, and stays inside the root', () => {
-  fc.assert(
+test('a path leads back to its segment, and stays inside the root', async () => {
+  await fc.assert(
     fc.property(segment, (text) => {
       for (const path of [blobPath('/root', text), directoryPath('/root', [text])]) {
         expect(path.startsWith('/root/')).toBe(true);
@@ -36,8 +36,8 @@ test('a path leads back to its segment, and stays inside the root', () => {
   );
 });
 
-test('no two segments share a path, as blob or as directory', () => {
-  fc.assert(
+test('no two segments share a path, as blob or as directory', async () => {
+  await fc.assert(
     fc.property(segment, segment, (left, right) => {
       fc.pre(left !== right);
       expect(blobPath('/root', left)).not.toBe(blobPath('/root', right));

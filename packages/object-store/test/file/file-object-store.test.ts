@@ -4,7 +4,7 @@ import { mkdir, readdir, rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { seededRandom, systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fileError } from '../../src/file/file-error.ts';
 import { tempName } from '../../src/file/temp-files.ts';
@@ -201,7 +201,7 @@ test('behaves as the store in memory does', async () => {
     fc.record({ kind: fc.constant('get' as const), key }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(operation, { minLength: 5, maxLength: 25 }), async (operations) => {
+    fc.property(fc.array(operation, { minLength: 5, maxLength: 25 }), async (operations) => {
       const directory = await temporaryDirectory();
       const stores = [memoryObjectStore(), fileObjectStore(directory, { create: true })];
       for (const [index, asked] of operations.entries()) {

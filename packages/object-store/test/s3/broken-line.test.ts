@@ -22,7 +22,7 @@ async function storeBehind(
     const server = connect(port, '127.0.0.1');
     client.on('error', () => server.destroy());
     client.on('close', () => server.destroy());
-    server.on('data', (answer) => {
+    server.on('data', (answer: Buffer) => {
       carry(answer, client).then(
         (carried) => client.write(carried),
         () => client.destroy(),

@@ -4,7 +4,7 @@ import { compareBytes, encodeUtf8, isClorthoError, systemClock } from '@clortho/
 import { REGISTER_KEY_BYTES_MAX } from '../limits.ts';
 import { withPrefix } from '../prefix.ts';
 import { REGISTER_BYTES_MAX, REGISTERS_PER_CALL_MAX, type RegisterStore } from '../register-store.ts';
-import { applied, collect, refuses, type Tests, TRIES_MAX, text, textOf, WRITERS } from './steps.ts';
+import { applied, refuses, type Tests, TRIES_MAX, text, textOf, WRITERS } from './steps.ts';
 
 const INCREMENTS = 3;
 const SWAPS_AT_ONCE = 40;
@@ -112,14 +112,14 @@ export const SINGLE_REGISTER_TESTS: Tests = {
     for (const key of keys) await applied(store, key, 0, key);
     const inOrder = keys.toSorted((left, right) => compareBytes(encodeUtf8(left), encodeUtf8(right)));
     const below = inOrder.filter((key) => key.startsWith('p/'));
-    const listed = await collect(another.list('p/'));
+    const listed = await Array.fromAsync(another.list('p/'));
     assert.deepEqual(listed.map(text), below);
     assert.deepEqual(
       listed.map(({ key, version }) => [key, version]),
       below.map((key) => [key, 1]),
     );
-    assert.deepEqual((await collect(store.list(''))).map(text), inOrder);
-    assert.deepEqual(await collect(store.list('nothing')), []);
+    assert.deepEqual((await Array.fromAsync(store.list(''))).map(text), inOrder);
+    assert.deepEqual(await Array.fromAsync(store.list('nothing')), []);
   },
 
   async 'a list may be left early, and changed while it runs'({ store }) {
@@ -157,7 +157,7 @@ export const SINGLE_REGISTER_TESTS: Tests = {
     const value = encodeUtf8('x');
     await refuses('CLORTHO_ABORTED', store.read(['a'], { signal }));
     await refuses('CLORTHO_ABORTED', store.compareAndSwap([{ key: 'a', expect: 0, value }], { signal }));
-    await refuses('CLORTHO_ABORTED', collect(store.list('', { signal })));
+    await refuses('CLORTHO_ABORTED', Array.fromAsync(store.list('', { signal })));
     assert.deepEqual(await store.read(['a']), [undefined]);
   },
 
@@ -199,7 +199,7 @@ export const SINGLE_REGISTER_TESTS: Tests = {
     const winners = await Promise.all(
       keys.map((key) => Promise.all([swap(store, key, 'one'), swap(another, key, 'other')])),
     );
-    const listed = await collect(store.list('k/'));
+    const listed = await Array.fromAsync(store.list('k/'));
     assert.deepEqual(
       listed.map(({ key, version }) => [key, version]),
       keys.map((key) => [key, 1]),
@@ -220,7 +220,7 @@ export const SINGLE_REGISTER_TESTS: Tests = {
     await store.read(['a']);
     assert.equal(store.counters.reads, before.reads + 1);
     assert.equal(store.counters.registersRead, before.registersRead + 1);
-    await collect(store.list(''));
+    await Array.fromAsync(store.list(''));
     assert.equal(store.counters.lists, 1);
   },
 
@@ -230,7 +230,7 @@ export const SINGLE_REGISTER_TESTS: Tests = {
     await applied(store, 'a', 0, 'outside');
     assert.deepEqual(await textOf(another, 'mine/a'), { version: 1, text: 'inside' });
     assert.deepEqual(
-      (await collect(view.list(''))).map(({ key }) => key),
+      (await Array.fromAsync(view.list(''))).map(({ key }) => key),
       ['a'],
     );
     await refuses('CLORTHO_INVALID', view.read(['']));
@@ -245,7 +245,7 @@ export const SINGLE_REGISTER_TESTS: Tests = {
     await store.close();
     await refuses('CLORTHO_CLOSED', store.read(['a']));
     await refuses('CLORTHO_CLOSED', store.compareAndSwap([{ key: 'a', expect: 1, value: encodeUtf8('y') }]));
-    await refuses('CLORTHO_CLOSED', collect(store.list('')));
+    await refuses('CLORTHO_CLOSED', Array.fromAsync(store.list('')));
   },
 };
 

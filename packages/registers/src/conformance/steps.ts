@@ -20,13 +20,6 @@ export const WRITERS = 8;
  */
 export const TRIES_MAX = 200;
 
-/** Returns everything that a list yields. */
-export async function collect(registers: AsyncIterable<Register>): Promise<Register[]> {
-  const collected: Register[] = [];
-  for await (const register of registers) collected.push(register);
-  return collected;
-}
-
 /** Swaps one register and expects that it was applied. */
 export async function applied(
   store: RegisterStore,

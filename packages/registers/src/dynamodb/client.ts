@@ -1,6 +1,6 @@
 /** The DynamoDB client. */
 import type * as Sdk from '@aws-sdk/client-dynamodb';
-import { clientOptions, silenceSdkNotice } from '../cloud-options.ts';
+import { clientOptions } from '../cloud-options.ts';
 import { type LazyClient, lazyClient } from '../lazy-client.ts';
 import { checkAnswers } from './check-answers.ts';
 import type { DynamoDbRegisterOptions } from './options.ts';
@@ -11,7 +11,6 @@ export type DynamoDb = LazyClient<typeof Sdk, Sdk.DynamoDBClient>;
 /** Returns a client for `options` that is not loaded yet. */
 export function dynamoDbClient(options: DynamoDbRegisterOptions): DynamoDb {
   return lazyClient(options, async () => {
-    silenceSdkNotice();
     const sdk = await import('@aws-sdk/client-dynamodb');
     const client = new sdk.DynamoDBClient(clientOptions(options));
     checkAnswers(client);

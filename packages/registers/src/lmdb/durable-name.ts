@@ -12,7 +12,7 @@ export async function flushDirectories(
   flush: (directory: string) => Promise<void> = flushDirectory,
 ): Promise<void> {
   await flush(directory);
-  for (let path = directory; path !== dirname(path); ) {
+  for (let path = directory; path !== dirname(path);) {
     path = dirname(path);
     await flush(path).catch((error: { readonly code?: unknown }) => {
       if (!FOREIGN.has(error.code)) throw error;

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import type * as Sdk from '@aws-sdk/client-s3';
 import { refuseProxyPages } from '@clortho/base';
-import { clientOptions, silenceSdkNotice } from '../cloud-options.ts';
+import { clientOptions } from '../cloud-options.ts';
 import { type LazyClient, lazyClient } from '../lazy-client.ts';
 import type { S3RegisterOptions } from './options.ts';
 
@@ -10,7 +10,6 @@ import type { S3RegisterOptions } from './options.ts';
 export function s3Client(options: S3RegisterOptions): LazyClient<typeof Sdk, Sdk.S3Client> {
   const forcePathStyle = options.forcePathStyle ?? options.endpoint !== undefined;
   return lazyClient(options, async () => {
-    silenceSdkNotice();
     const sdk = await import('@aws-sdk/client-s3');
     const client = new sdk.S3Client({ ...clientOptions(options), forcePathStyle });
     endDoomedConnections(client);

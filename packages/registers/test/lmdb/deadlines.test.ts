@@ -59,7 +59,7 @@ test('a call gets its time again where the process was stopped, and an answer th
   const limits = deadlines(clock, 50);
   const passed: string[] = [];
   const block = (ms: number): void => {
-    for (const until = clock.monotonic() + ms; clock.monotonic() < until; );
+    for (const until = clock.monotonic() + ms; clock.monotonic() < until;);
   };
   const { port1, port2 } = new MessageChannel();
   const clear = limits.set(() => passed.push('answered'));

@@ -3,7 +3,7 @@ import { lmdbRegisterStore } from '../../dist/linked/index.js';
 
 const [, , directory, count, writer] = process.argv;
 const store = await lmdbRegisterStore(directory, { create: true });
-for (let done = 0; done < Number(count); ) {
+for (let done = 0; done < Number(count);) {
   const [counter] = await store.read(['counter']);
   const next = Number(counter === undefined ? 0 : new TextDecoder().decode(counter.value)) + 1;
   const result = await store.compareAndSwap([

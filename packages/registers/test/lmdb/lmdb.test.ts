@@ -131,7 +131,7 @@ describe('LMDB registers', () => {
     const store = await lmdbRegisterStore(directory, { create: true });
     let growing = true;
     const checks = (async () => {
-      for (; growing; ) await checkLmdbFile(join(directory, 'registers.mdb'));
+      for (; growing;) await checkLmdbFile(join(directory, 'registers.mdb'));
     })();
     for (let index = 0; index < 150; index += 1) {
       await store.compareAndSwap([{ key: `k${index}`, expect: 0, value: new Uint8Array(100_000) }]);

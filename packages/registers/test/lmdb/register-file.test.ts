@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { systemClock } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { decodeEnvelope } from '../../src/envelope.ts';
 import { databaseKey } from '../../src/lmdb/database-keys.ts';
@@ -41,7 +41,7 @@ describe('a file of registers', () => {
     const file = new RegisterFile(path);
     const known = new Map<string, number>();
     await fc.assert(
-      fc.asyncProperty(keys, fc.integer({ min: 0, max: 9000 }), async (drawn, bytes) => {
+      fc.property(keys, fc.integer({ min: 0, max: 9000 }), async (drawn, bytes) => {
         const distinct = [...new Set(drawn)];
         const value = new Uint8Array(bytes).fill(bytes);
         await store.compareAndSwap(distinct.map((key) => ({ key, expect: known.get(key) ?? 0, value })));
@@ -138,7 +138,7 @@ describe('a file of registers', () => {
       }
     };
     await fc.assert(
-      fc.asyncProperty(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 255 }), async (at, change) => {
+      fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 255 }), async (at, change) => {
         const damaged = new Uint8Array(bytes);
         damaged[at] = (damaged[at] as number) ^ change;
         await writeFile(other, damaged);

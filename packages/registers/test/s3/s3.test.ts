@@ -67,7 +67,6 @@ async function sdkClient(): Promise<S3Client> {
 }
 
 beforeAll(async () => {
-  process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true';
   server = await startS3Server();
   const { CreateBucketCommand } = await import('@aws-sdk/client-s3');
   const client = await sdkClient();

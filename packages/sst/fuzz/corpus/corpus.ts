@@ -59,20 +59,17 @@ function goldenFiles(folder: string | undefined): BaseFile[] {
     const path = join(folder, name);
     if (!name.endsWith('.sst') || statSync(path).size > GOLDEN_BYTES_MAX) continue;
     const bytes = new Uint8Array(readFileSync(path));
-    const isTimeless = opensAs(bytes);
-    if (isTimeless !== undefined) files.push(baseFile(name, bytes, isTimeless));
+    files.push(baseFile(name, bytes, needsTimestamp(bytes)));
   }
   return files;
 }
 
-/** Tells whether a file needs a timestamp; `undefined` if this runtime cannot read it (zstd). */
-function opensAs(bytes: Uint8Array): boolean | undefined {
+function needsTimestamp(bytes: Uint8Array): boolean {
   try {
     Sst.openBytes(bytes);
     return false;
   } catch (error) {
     if (isClorthoError(error, 'CLORTHO_INVALID')) return true;
-    if (isClorthoError(error, 'CLORTHO_UNSUPPORTED')) return undefined;
     throw error;
   }
 }

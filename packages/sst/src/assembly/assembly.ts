@@ -73,7 +73,7 @@ interface WebAssemblyGlobal {
 
 const PAGE_BYTES = 64 * 1024;
 /**
- * A memory reserves up to 10 GiB of addresses, however small it is, and from Node 24 on all whole GiB that it finds where that is too much. Enough is left for
+ * A memory reserves up to 10 GiB of addresses, however small it is, and all whole GiB that it finds where that is too much. Enough is left for
  * another one, which `fetch` needs, and for threads and heaps: V8 ends a process that has none for them.
  */
 const ADDRESSES_MIN = (10 + 10 + 2) * 2 ** 30;

@@ -52,7 +52,7 @@ export class GatheredBytes {
 
   /** Appends copies of the slices `[from, to)`; those that are neighbours in memory are copied at once. */
   appendSlices({ sources, starts, ends }: Slices, from: number, to: number): void {
-    for (let index = from; index < to; ) {
+    for (let index = from; index < to;) {
       const source = sources[index] as Uint8Array;
       const start = starts[index] as number;
       let end = ends[index] as number;

@@ -1,4 +1,4 @@
-/** What node:zlib returns may be a part of a pool, of 64 KiB in Node 24: a cached block would keep all of it alive. */
+/** What node:zlib returns may be a part of a pool of 64 KiB: a cached block would keep all of it alive. */
 import { copyBytes } from '@clortho/base';
 
 /** Returns bytes as a plain array, in memory of their own unless they are `passing`. */

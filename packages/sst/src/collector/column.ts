@@ -12,8 +12,7 @@ export type NumberType = 'int8' | 'uint8' | 'int16' | 'uint16' | 'int32' | 'uint
 
 /** A number in a row: at a fixed offset of the value, or computed. The function may return `undefined`: no value. */
 export type Column =
-  | { readonly type: NumberType; readonly offset: number }
-  | ((row: RowPosition) => number | undefined);
+  { readonly type: NumberType; readonly offset: number } | ((row: RowPosition) => number | undefined);
 
 /** Bytes in a row: a fixed part of the value, or computed; strings count as their UTF-8. */
 export type BytesColumn =

@@ -227,7 +227,7 @@ function expandUniform(
   repeat(keyBytes, base, length, rows, source, sharedAt, shared);
   let from = sharedAt + shared;
   let start = base;
-  for (let row = 0; row < rows; ) {
+  for (let row = 0; row < rows;) {
     const first = row;
     const prefixAt = from;
     from += integerAt(bundleLengths, row / BUNDLE_ROWS) | 0;
@@ -277,7 +277,7 @@ function expand(
 ): void {
   let from = sharedAt + shared;
   let start = (table[KEY_START] as number) | 0;
-  for (let row = 0; row < rows; ) {
+  for (let row = 0; row < rows;) {
     const first = row;
     const firstStart = start;
     const prefix = shared + (integerAt(bundleLengths, row / BUNDLE_ROWS) | 0);

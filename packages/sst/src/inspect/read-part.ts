@@ -8,13 +8,7 @@ import type { Section } from '../section.ts';
 
 /** The parts of a file, in order. */
 export type SstPartName =
-  | 'data blocks'
-  | 'index partitions'
-  | 'index'
-  | 'filter'
-  | 'range deletes'
-  | 'properties'
-  | 'footer';
+  'data blocks' | 'index partitions' | 'index' | 'filter' | 'range deletes' | 'properties' | 'footer';
 
 /** One part of a file. */
 export interface SstPart {

@@ -17,12 +17,7 @@ import { type Section, takeVarint } from '../section.ts';
 
 /** The columns of a data block; of the key column, its three parts. */
 export type BlockColumnName =
-  | 'rowCount'
-  | (typeof INTEGER_COLUMNS)[number]
-  | 'keyPrefixes'
-  | 'keySuffixes'
-  | 'keyBytes'
-  | 'values';
+  'rowCount' | (typeof INTEGER_COLUMNS)[number] | 'keyPrefixes' | 'keySuffixes' | 'keyBytes' | 'values';
 
 /** One column of one block. */
 export interface BlockColumn {

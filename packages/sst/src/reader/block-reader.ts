@@ -229,7 +229,7 @@ export class BlockReader {
     const { index } = this.#tail;
     const isDue = (ordinal: number): boolean => !this.isCached(ordinal) && skips?.(ordinal) !== true;
     let loaded = 0;
-    for (let at = first; at < end; ) {
+    for (let at = first; at < end;) {
       if (!isDue(at)) {
         at += 1;
         continue;

@@ -7,7 +7,7 @@ import type { SstSource } from './source.ts';
 export function fileSource(handle: FileHandle): SstSource {
   const read: SstSource['read'] = async (offset, length, signal) => {
     const bytes = new Uint8Array(length);
-    for (let done = 0; done < length; ) {
+    for (let done = 0; done < length;) {
       throwIfAborted(signal);
       const { bytesRead } = await handle.read(bytes, done, length - done, offset + done);
       if (bytesRead === 0) {

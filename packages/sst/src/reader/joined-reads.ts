@@ -93,7 +93,7 @@ export class JoinedReads {
     const askers = all
       .filter(({ signal }) => signal?.aborted !== true)
       .sort((left, right) => left.ordinal - right.ordinal);
-    for (let at = 0; at < askers.length; ) {
+    for (let at = 0; at < askers.length;) {
       const { ordinal: first, signal } = askers[at] as Asker;
       const stop = this.#index.offsetAt(first) + this.#bytesMax;
       const from = at;

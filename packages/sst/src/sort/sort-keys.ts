@@ -79,7 +79,7 @@ function* sorted(keys: KeySlices, ties: Uint8Array | undefined, depth: number): 
   }
   const windows = yield* sortWindows(keys);
   const { order } = windows;
-  for (let start = 0; start < order.length; ) {
+  for (let start = 0; start < order.length;) {
     const long: Uint32Array[] = [];
     start = sortTies(windows, start, keys, ties, long);
     for (const run of long) yield* sortRun(run, keys, depth + 1);
@@ -156,10 +156,10 @@ function sortTies(
 ): number {
   const words = wordsOfKeys(keys);
   let end = from;
-  for (let work = 0; work < STEP_KEYS; ) {
+  for (let work = 0; work < STEP_KEYS;) {
     const second = isTied.indexOf(1, end);
     if (second < 0) return order.length;
-    for (end = second + 1; end < order.length && isTied[end] === 1; ) end += 1;
+    for (end = second + 1; end < order.length && isTied[end] === 1;) end += 1;
     ties?.fill(1, second, end);
     const run = order.subarray(second - 1, end);
     const first = run[0] as number;

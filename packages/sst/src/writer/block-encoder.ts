@@ -86,7 +86,7 @@ export class BlockEncoder {
     const { bytes } = this.#open();
     new Uint32Array(bytes.buffer, this.#orderAt, order.length).set(order);
     bytes.set(kinds, this.#orderAt + Uint32Array.BYTES_PER_ELEMENT * this.#count);
-    for (let row = 0; row < order.length; ) {
+    for (let row = 0; row < order.length;) {
       const workshop = this.#open();
       row = workshop.functions.encodeSlices(row, order.length);
       if (row < 0) this.#refuse(~row);

@@ -19,7 +19,7 @@ export function encodeBatch(
   const writer = new SstWriter(options);
   const order = sortKeys(rows.map((row) => row.key));
   const timeOf = (row: Row): number => (options.timestamps === 'absent' ? 0 : row.timestamp);
-  for (let start = 0; start < order.length; ) {
+  for (let start = 0; start < order.length;) {
     const first = rows[order[start] as number] as Row;
     let end = start + 1;
     while (end < order.length && compareBytes((rows[order[end] as number] as Row).key, first.key) === 0)

@@ -190,7 +190,7 @@ export class SstWriter {
   appendChosen(chosen: ChosenRows): void {
     if (this.#finished) throw finishedError();
     if (chosen.length === 0) return;
-    for (let from = 0; from < chosen.length; ) {
+    for (let from = 0; from < chosen.length;) {
       const to = this.#fitting(chosen, from);
       this.#push(chosen, from, to);
       from = to;

@@ -1,6 +1,6 @@
 /** What scans ask of a decoded block: which rows can be taken as they are, and copies of them. */
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Block } from '../../src/block/block.ts';
 import { BlockBuilder } from '../../src/block/block-builder.ts';
@@ -49,9 +49,9 @@ function blockOf(rows: readonly Row[]): Block {
   return decodeBlock(sectionOf(sink.view().slice()), undefined);
 }
 
-it('lone puts are visible puts that no version follows; of puts of distinct keys without an end, all of them', () => {
+it('lone puts are visible puts that no version follows; of puts of distinct keys without an end, all of them', async () => {
   const times = fc.constantFrom(0, 2, 4, 5, NEVER);
-  fc.assert(
+  await fc.assert(
     fc.property(
       rowsArbitrary,
       times,
@@ -80,9 +80,9 @@ it('lone puts are visible puts that no version follows; of puts of distinct keys
   );
 });
 
-it('backwards, lone puts are visible puts that no version comes before', () => {
+it('backwards, lone puts are visible puts that no version comes before', async () => {
   const times = fc.constantFrom(0, 2, 4, 5, NEVER);
-  fc.assert(
+  await fc.assert(
     fc.property(rowsArbitrary, times, fc.constantFrom(-1, -1, 0, 2), fc.nat(), (rows, asOf, above, place) => {
       const block = blockOf(rows);
       const from = 1 + (place % rows.length);
@@ -98,10 +98,10 @@ it('backwards, lone puts are visible puts that no version comes before', () => {
   );
 });
 
-it('rows that are short of a key are counted in both directions', () => {
+it('rows that are short of a key are counted in both directions', async () => {
   const keys = rowOf([PUT], [NEVER]).map(({ key }) => key);
   const directions = fc.constantFrom(1 as const, -1 as const);
-  fc.assert(
+  await fc.assert(
     fc.property(rowsArbitrary, keys, directions, fc.nat(), fc.nat(), (rows, key, direction, one, other) => {
       const row = one % rows.length;
       const ahead = direction === 1 ? rows.slice(row) : rows.slice(0, row + 1).reverse();
@@ -114,8 +114,8 @@ it('rows that are short of a key are counted in both directions', () => {
   );
 });
 
-it('rows are copied behind those that are there', () => {
-  fc.assert(
+it('rows are copied behind those that are there', async () => {
+  await fc.assert(
     fc.property(rowsArbitrary, fc.nat(), (rows, place) => {
       const cut = place % rows.length;
       const turned = [...rows.slice(cut), ...rows.slice(0, cut)];
@@ -140,11 +140,11 @@ it('rows are copied behind those that are there', () => {
   );
 });
 
-it('the lower bound is the same however many rows are wanted from there on', () => {
+it('the lower bound is the same however many rows are wanted from there on', async () => {
   const keys = rowOf([PUT], [NEVER]).map(({ key }) => key);
   const times = fc.constantFrom(Number.NEGATIVE_INFINITY, 2, Number.POSITIVE_INFINITY);
   const counts = fc.oneof(fc.nat(20), fc.double());
-  fc.assert(
+  await fc.assert(
     fc.property(rowsArbitrary, keys, times, counts, (rows, key, timestamp, rowsWanted) => {
       const before = rows.filter((row) => (compareBytes(row.key, key) || timestamp - row.timestamp) < 0);
       expect(blockOf(rows).lowerBound(key, timestamp, rowsWanted)).toBe(before.length);

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { allSteps } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compressSync, uncompressSync } from 'lz4-napi';
 import { describe, expect, it } from 'vitest';
 import { decompressInWindows, lz4, lz4Assembly, lz4Portable } from '../../src/codec/lz4.ts';
@@ -47,7 +47,7 @@ function lastMatchOf(stored: Uint8Array): [start: number, end: number] {
   let at = 0;
   const lengthOf = (nibble: number, more = nibble === 15): number =>
     more ? lengthOf(nibble + (stored[at] as number), stored[at++] === 255) : nibble;
-  for (let [start, end] = [0, 0]; ; ) {
+  for (let [start, end] = [0, 0]; ;) {
     const token = stored[at++] as number;
     const literals = lengthOf(token >>> 4);
     at += literals + 2;
@@ -65,8 +65,8 @@ describe.each([
   ['in TypeScript', lz4Portable],
   ['in WebAssembly', lz4],
 ])('LZ4 %s', (_, codec) => {
-  it('gives back what it compressed', () => {
-    fc.assert(
+  it('gives back what it compressed', async () => {
+    await fc.assert(
       fc.property(bytesArbitrary, fc.boolean(), (raw, passing) =>
         same(codec.decompress(codec.compress(raw).slice(), raw.length, passing), raw),
       ),
@@ -74,8 +74,8 @@ describe.each([
     );
   });
 
-  it('and the library of others read each other', () => {
-    fc.assert(
+  it('and the library of others read each other', async () => {
+    await fc.assert(
       fc.property(bytesArbitrary, (raw) => {
         expect(same(uncompressedByOthers(codec.compress(raw), raw.length), raw)).toBe(true);
         const stored = compressSync(Buffer.from(raw)).subarray(4);
@@ -120,8 +120,8 @@ describe.each([
     expect(same(codec.decompress(codec.compress(small).slice(), 50), small)).toBe(true);
   });
 
-  it('makes one block of pieces of any size, which the library of others reads', () => {
-    fc.assert(
+  it('makes one block of pieces of any size, which the library of others reads', async () => {
+    await fc.assert(
       fc.property(bytesArbitrary, pieceArbitrary, fc.nat(300), (raw, pieceBytes, reachBytes) => {
         const stored = allSteps(compressInPieces(raw, codec.compress, pieceBytes, reachBytes));
         return same(uncompressedByOthers(stored, raw.length), raw);
@@ -155,8 +155,8 @@ describe.each([
     expect(same(uncompressedByOthers(stored, raw.length), raw)).toBe(true);
   });
 
-  it('throws on anything else, without reading or writing out of bounds', () => {
-    fc.assert(
+  it('throws on anything else, without reading or writing out of bounds', async () => {
+    await fc.assert(
       fc.property(
         bytesArbitrary,
         fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 5 }),
@@ -178,8 +178,8 @@ describe.each([
 });
 
 describe('windows', () => {
-  it('of any size read what the library of others wrote', () => {
-    fc.assert(
+  it('of any size read what the library of others wrote', async () => {
+    await fc.assert(
       fc.property(bytesArbitrary, pieceArbitrary, (raw, windowBytes) =>
         same(decompressInWindows(compressSync(Buffer.from(raw)).subarray(4), raw.length, windowBytes), raw),
       ),
@@ -194,7 +194,7 @@ describe('windows', () => {
       expect(same(decompressInWindows(lz4Portable.compress(raw), raw.length, windowBytes), raw)).toBe(true);
   });
 
-  it('make of a damaged block what the decoder in TypeScript does', () => {
+  it('make of a damaged block what the decoder in TypeScript does', async () => {
     const outcomeOf = (decompress: () => Uint8Array): string => {
       try {
         return Buffer.from(decompress()).toString('base64');
@@ -204,7 +204,7 @@ describe('windows', () => {
     };
     const editsArbitrary = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 3 });
     const offArbitrary = fc.oneof(fc.constant(0), fc.integer({ min: -20, max: 20 }));
-    fc.assert(
+    await fc.assert(
       fc.property(bytesArbitrary, pieceArbitrary, editsArbitrary, offArbitrary, (raw, window, edits, off) => {
         const stored = lz4.compress(raw).slice();
         for (const [at, byte] of edits) stored[at % stored.length] = byte;

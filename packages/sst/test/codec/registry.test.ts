@@ -10,7 +10,7 @@ describe('the codecs', () => {
       expect(codecByName(name).id).toBe(ids[name]);
       expect(codecById(ids[name])).toBe(codecByName(name));
     }
-    expect(codecNames).toEqual(expect.arrayContaining(['none', 'lz4', 'deflate']));
+    expect(codecNames).toEqual(Object.keys(ids));
     expect(codecById(9)).toBeUndefined();
   });
 

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { systemClock } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { bloom, type ValueSet } from '../../src/collector/bloom.ts';
 import type { CollectorDefinition } from '../../src/collector/collector.ts';
@@ -31,9 +31,9 @@ function fileOf(
 }
 
 describe('minMax', () => {
-  it('bounds the column of every block and of the file', () => {
+  it('bounds the column of every block and of the file', async () => {
     const column = minMax('x', { type: 'int8', offset: 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(rowsArbitrary(60), (rows) => {
         const built = encodeSst(rows, { collectors: [column], blockBytes: 100 });
         const sst = Sst.openBytes(built.bytes, { collectors: [column] });

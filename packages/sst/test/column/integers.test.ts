@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeIntegers, encodeIntegers, integerAt, StoredIntegers } from '../../src/column/integers.ts';
 import { ByteSink } from '../../src/sink.ts';
@@ -28,8 +28,8 @@ function encode(numbers: readonly number[]): Uint8Array {
 }
 
 describe('an integer column', () => {
-  it('gives back its numbers', () => {
-    fc.assert(
+  it('gives back its numbers', async () => {
+    await fc.assert(
       fc.property(columnArbitrary, (numbers) => {
         const column = decodeIntegers(sectionOf(encode(numbers)), numbers.length, LEAST, MOST);
         expect(numbers.map((_, index) => integerAt(column, index))).toEqual(numbers);
@@ -37,8 +37,8 @@ describe('an integer column', () => {
     );
   });
 
-  it('gives single numbers as it is stored', () => {
-    fc.assert(
+  it('gives single numbers as it is stored', async () => {
+    await fc.assert(
       fc.property(fc.oneof(columnArbitrary, fc.array(fc.maxSafeInteger())), (numbers) => {
         const section = sectionOf(encode(numbers));
         const column = new StoredIntegers(section, numbers.length);
@@ -48,7 +48,7 @@ describe('an integer column', () => {
     );
   });
 
-  it('refuses a single number where decoding does, whatever the bytes are', () => {
+  it('refuses a single number where decoding does, whatever the bytes are', async () => {
     const orCode = (read: () => number): unknown => {
       try {
         return read() + 0; // No negative zero.
@@ -57,7 +57,7 @@ describe('an integer column', () => {
       }
     };
     const bounds = fc.constantFrom<[number, number]>([LEAST, MOST], [0, 2]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(9),
         fc.nat(9),

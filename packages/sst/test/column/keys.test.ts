@@ -1,5 +1,5 @@
 import { compareBytes, concatBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeIntegers } from '../../src/column/integers.ts';
 import { encodeKeyList } from '../../src/column/key-list.ts';
@@ -24,8 +24,8 @@ function decode(bytes: Uint8Array, count: number): Uint8Array[] {
 }
 
 describe('a key column', () => {
-  it('gives back sorted keys, repeated ones as well', () => {
-    fc.assert(
+  it('gives back sorted keys, repeated ones as well', async () => {
+    await fc.assert(
       fc.property(fc.array(keyArbitrary, { maxLength: 80, size: 'max' }), (keys) => {
         const sorted = keys.sort(compareBytes);
         expect(decode(encode(sorted), sorted.length)).toEqual(sorted);

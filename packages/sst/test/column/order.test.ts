@@ -1,5 +1,5 @@
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeIntegers } from '../../src/column/integers.ts';
 import { decodeKeys } from '../../src/column/keys.ts';
@@ -27,8 +27,8 @@ const keyArbitrary = fc
   .map((bytes) => Uint8Array.from(bytes));
 
 describe('the order of rows (R7)', () => {
-  it('is refused exactly where keys descend or timestamps of a key do not', () => {
-    fc.assert(
+  it('is refused exactly where keys descend or timestamps of a key do not', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(keyArbitrary, fc.nat(3)), { minLength: 1, maxLength: 5 }), (rows) => {
         const keys = rows.map(([key]) => key);
         const times = Float64Array.from(rows, ([, timestamp]) => timestamp);

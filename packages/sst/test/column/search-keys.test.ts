@@ -1,5 +1,5 @@
 import { compareBytes, concatBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Integers } from '../../src/column/integers.ts';
 import { encodeKeyList } from '../../src/column/key-list.ts';
@@ -19,9 +19,9 @@ function decodedOf(sorted: readonly Uint8Array[]): { keys: Keys; timestamps: Int
   };
 }
 
-it('the short way to a row leads where the long one does, or nowhere', () => {
+it('the short way to a row leads where the long one does, or nowhere', async () => {
   const drawn = fc.array(keyArbitrary, { minLength: 1, maxLength: 120, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(drawn, keyArbitrary, (some, other) => {
       const sorted = some.sort(compareBytes);
       const { keys, timestamps } = decodedOf(sorted);
@@ -43,12 +43,12 @@ it('the short way leads to all rows that four bytes tell apart', () => {
   for (const [row, key] of sorted.entries()) expect(likelyRowOf(keys, key)).toBe(row);
 });
 
-it('rows before a place are counted among paths, and among the versions of one', () => {
+it('rows before a place are counted among paths, and among the versions of one', async () => {
   const name = fc.constantFrom([0], [1], [0, 0, 0, 0, 0], [1, 1, 1, 1, 0], [255, 255, 255, 255]);
   const path = fc.array(name, { maxLength: 5 }).map((names) => Uint8Array.from(names.flat()));
   const paths = fc.array(path, { minLength: 1, maxLength: 120, size: 'max' });
   const time = fc.oneof(fc.nat(120), fc.constantFrom(Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY));
-  fc.assert(
+  await fc.assert(
     fc.property(path, paths, paths, time, fc.boolean(), (stem, some, others, timestamp, inclusive) => {
       const sorted = some.map((key) => concatBytes([stem, key])).sort(compareBytes);
       const { keys, timestamps } = decodedOf(sorted);

@@ -1,5 +1,5 @@
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Block } from '../../src/block/block.ts';
 import { ChosenRows } from '../../src/block/chosen-rows.ts';
@@ -37,7 +37,7 @@ describe('choosing rows that are alone of their keys', () => {
     let chosenRows = 0;
     let allRows = 0;
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         inputsArbitrary,
         fc.constantFrom(60, 400, 4000),
         fc.constantFrom(undefined, 500, 1_000_000),

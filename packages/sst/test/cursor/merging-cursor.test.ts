@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { ClorthoError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { KeyStem } from '../../src/cursor/key-stem.ts';
 import { MergingCursor } from '../../src/cursor/merging-cursor.ts';
@@ -39,7 +39,7 @@ function merged(inputs: readonly Row[][]): { row: Row; input: number }[] {
 describe('a merging cursor', () => {
   it('gives the rows of all inputs in order, in both directions', async () => {
     await fc.assert(
-      fc.asyncProperty(inputsArbitrary, blocksArbitrary, async (inputs, blocks) => {
+      fc.property(inputsArbitrary, blocksArbitrary, async (inputs, blocks) => {
         const expected = merged(inputs);
         const texts = expected.map(({ row }) => textOf(row));
         const cursor = new MergingCursor(blocking(inputs, blocks));
@@ -62,7 +62,7 @@ describe('a merging cursor', () => {
 
   it('seeks as one sorted array would', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         inputsArbitrary,
         blocksArbitrary,
         fc.array(fc.tuple(keyArbitrary, fc.option(timestampArbitrary, { nil: undefined })), { maxLength: 8 }),
@@ -84,7 +84,7 @@ describe('a merging cursor', () => {
 
   it('merges files that are read block by block', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(rowsArbitrary(40), { minLength: 1, maxLength: 5 }), async (inputs) => {
+      fc.property(fc.array(rowsArbitrary(40), { minLength: 1, maxLength: 5 }), async (inputs) => {
         const cursors = await Promise.all(
           inputs.map(async (rows) => {
             const { bytes } = encodeSst(rows, { blockBytes: 100 });
@@ -230,7 +230,7 @@ it('a merging cursor keeps the order of many inputs whose stems do not last', as
   const part = fc.constantFrom('a', 'b', 'aaaaaaaaaaaa', 'bbbbbbbbbbbb');
   const keys = fc.uniqueArray(fc.array(part, { minLength: 1, maxLength: 4 }).map((parts) => parts.join('')));
   await fc.assert(
-    fc.asyncProperty(fc.array(keys, { minLength: 1, maxLength: 3 }), async (drawn) => {
+    fc.property(fc.array(keys, { minLength: 1, maxLength: 3 }), async (drawn) => {
       const rowOf = (key: string): Row => ({
         key: Buffer.from(key),
         timestamp: 1,

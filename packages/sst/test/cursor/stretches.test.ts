@@ -1,5 +1,5 @@
 /** A merge that moves by stretches, against the list of its rows. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MergingCursor } from '../../src/cursor/merging-cursor.ts';
 import type { SstCursor } from '../../src/reader/sst-cursor.ts';
@@ -21,7 +21,7 @@ it.each([1, -1])(
     let longest = 0;
     const counts = fc.array(fc.nat(40), { minLength: 1, maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(inputsArbitrary, blockSizes, counts, async (inputs, blockBytes, most) => {
+      fc.property(inputsArbitrary, blockSizes, counts, async (inputs, blockBytes, most) => {
         const rows = direction === 1 ? mergedRows(inputs) : mergedRows(inputs).reverse();
         const cursor = await mergeOf(inputs, blockBytes);
         let step = await settled(cursor, direction === 1 ? cursor.seekFirst() : cursor.seekLast());

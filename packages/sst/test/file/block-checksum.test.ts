@@ -1,7 +1,7 @@
 /** The checksum of shortened messages against zlib's of the whole ones. */
 import { crc32 } from 'node:zlib';
 import { seededRandom } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shortenedChecksum } from '../../src/file/block-checksum.ts';
 
@@ -14,9 +14,11 @@ function expectCrc(bytes: Uint8Array): void {
 }
 
 describe('the checksum of a block', () => {
-  it('is the CRC-32 of any bytes, whatever was checked before', () => {
+  it('is the CRC-32 of any bytes, whatever was checked before', async () => {
     const place = fc.nat(NOISE.length);
-    fc.assert(fc.property(place, place, (start, length) => expectCrc(NOISE.subarray(start, start + length))));
+    await fc.assert(
+      fc.property(place, place, (start, length) => expectCrc(NOISE.subarray(start, start + length))),
+    );
   });
 
   it.each([0, 4, 128, 132, 256])('also of every length around %i KiB, where pieces begin and end', (kib) => {

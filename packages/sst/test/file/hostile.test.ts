@@ -1,5 +1,5 @@
 import { allSteps, ClorthoError, isClorthoError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BlockBuilder } from '../../src/block/block-builder.ts';
 import { decodeBlock } from '../../src/block/decode-block.ts';
@@ -130,12 +130,12 @@ describe.each(decoders)('a hostile %s, with a checksum that is right,', (_, byte
     expect(() => decode(sectionOf(bytes))).not.toThrow();
   });
 
-  it('is refused or read within bounds when bytes change', () => {
+  it('is refused or read within bounds when bytes change', async () => {
     const edit = fc.tuple(
       fc.nat(bytes.length - 1),
       fc.oneof(fc.nat(255), fc.constantFrom(0, 1, 0x7f, 0x80, 0xff)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 6 }), (edits) => {
         const damaged = bytes.slice();
         for (const [at, byte] of edits) damaged[at] = byte;
@@ -145,8 +145,8 @@ describe.each(decoders)('a hostile %s, with a checksum that is right,', (_, byte
     );
   });
 
-  it('is refused or read within bounds when it is noise, or cut, or grown', () => {
-    fc.assert(
+  it('is refused or read within bounds when it is noise, or cut, or grown', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(bytes.length), (noise, cut) => {
         attempt(noise);
         attempt(new Uint8Array(Buffer.concat([bytes.subarray(0, cut), noise])));

@@ -1,5 +1,5 @@
 import { type Hash64, hashBytes, seededRandom } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { binaryFuseFamily, decodeBinaryFuse } from '../../src/filter/binary-fuse.ts';
 import type { Filter, FilterFamily } from '../../src/filter/filter.ts';
@@ -54,12 +54,12 @@ function falsePositiveRate(filter: Filter, absent: HashPairs): number {
 }
 
 describe('a binary fuse filter', () => {
-  it('never denies a hash, whatever the hashes are', () => {
+  it('never denies a hash, whatever the hashes are', async () => {
     const half = fc.oneof(
       { weight: 4, arbitrary: fc.nat({ max: 0xffff_ffff }) },
       { weight: 1, arbitrary: fc.constantFrom(0, 1, 0x8000_0000, 0xffff_ffff) },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(half, half), { maxLength: 300, size: 'max' }), (list) => {
         const hashes = pairs(list.flat());
         expect(denied(filterOf(hashes), hashes)).toBe(0);

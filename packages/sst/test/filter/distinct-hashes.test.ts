@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { distinctHashes } from '../../src/filter/distinct-hashes.ts';
 
 describe('distinctHashes', () => {
-  it('gives each hash once, in ascending order, and leaves what it was given', () => {
+  it('gives each hash once, in ascending order, and leaves what it was given', async () => {
     const half = fc.oneof(fc.nat({ max: 3 }), fc.nat({ max: 0xffff_ffff }), fc.constant(0xffff_ffff));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(half, half), { maxLength: 60 }), (list) => {
         // Room behind the last hash, as in a growing list.
         const halves = Uint32Array.from([...list.flat(), 7, 7]);

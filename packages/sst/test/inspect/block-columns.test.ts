@@ -1,5 +1,5 @@
 import { ClorthoError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { BlockColumns, ReadableBlock } from '../../src/inspect/read-block-columns.ts';
 import type { BlockColumn, BlockColumnName } from '../../src/inspect/walk-block.ts';
@@ -14,8 +14,7 @@ import { sourceOf } from '../support/sources.ts';
 const text = new TextEncoder();
 
 async function columnsOf(sst: Sst): Promise<BlockColumns[]> {
-  const blocks: BlockColumns[] = [];
-  for await (const block of sst.blockColumns()) blocks.push(block);
+  const blocks = await Array.fromAsync(sst.blockColumns());
   return blocks;
 }
 
@@ -60,7 +59,7 @@ describe('the columns of a block', () => {
 
   it('tile every block of any file, and count its keys and values', async () => {
     await fc.assert(
-      fc.asyncProperty(rowsArbitrary(), fc.constantFrom(60, 400, 32_768), async (rows, blockBytes) => {
+      fc.property(rowsArbitrary(), fc.constantFrom(60, 400, 32_768), async (rows, blockBytes) => {
         const { bytes, summary } = encodeSst(rows, { blockBytes });
         const sst = Sst.open(sourceOf(bytes), { size: bytes.length });
         const blocks = await readableOf(await sst);

@@ -1,6 +1,5 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { codecNames } from '../../src/codec/registry.ts';
 import { FOOTER_BYTES } from '../../src/file/footer.ts';
 import { readSstLayout, type SstLayout } from '../../src/inspect/layout.ts';
 import { Sst } from '../../src/reader/sst.ts';
@@ -10,18 +9,15 @@ import { readGolden } from '../support/golden.ts';
 import { sourceOf } from '../support/sources.ts';
 
 const golden = readGolden('v1');
-const readable = golden.filter(({ options }) => codecNames.includes(options.codec ?? 'none'));
 const bytesOf = (name: string): Uint8Array => golden.find((one) => one.name === name)?.bytes as Uint8Array;
 const layoutOf = (bytes: Uint8Array): Promise<SstLayout> =>
   readSstLayout(sourceOf(bytes), { size: bytes.length, name: 'looked-at.sst' });
 
 it('there are golden files to look at', () => {
-  expect(readable.length).toBeGreaterThan(
-    readdirSync(new URL('../golden/v1', import.meta.url)).length / 2 - 2,
-  );
+  expect(golden.length).toBeGreaterThan(readdirSync(new URL('../golden/v1', import.meta.url)).length / 2 - 2);
 });
 
-describe.each(readable)('the layout of $name', ({ bytes, timestamp, options, summary }) => {
+describe.each(golden)('the layout of $name', ({ bytes, timestamp, options, summary }) => {
   it('tiles the file, and says of it what the open file says', async () => {
     const layout = await layoutOf(bytes);
     let end = 0;

@@ -11,14 +11,8 @@ interface Codec {
   readonly name: string;
   /** Raw bytes per stored byte, at most. */
   readonly ratioMax: number;
-  /** Absent where the runtime has none. */
-  readonly decode: Decode | undefined;
+  readonly decode: Decode;
 }
-
-/** What `node:zlib` has from Node 22.15 on. */
-const { zstdDecompressSync } = zlib as {
-  zstdDecompressSync?: (bytes: Uint8Array, options: { maxOutputLength: number }) => Uint8Array;
-};
 
 /** By id. */
 const CODECS: readonly Codec[] = [
@@ -28,9 +22,7 @@ const CODECS: readonly Codec[] = [
   {
     name: 'zstd',
     ratioMax: Number.POSITIVE_INFINITY,
-    decode:
-      zstdDecompressSync &&
-      ((payload, rawBytes) => zstdDecompressSync(payload, { maxOutputLength: rawBytes })),
+    decode: (payload, rawBytes) => zlib.zstdDecompressSync(payload, { maxOutputLength: rawBytes }),
   },
 ];
 
@@ -43,7 +35,6 @@ export function supportCodecs(codecs: number): void {
   for (let id = 0; id < 16; id += 1) {
     if (!hasBit(codecs, id)) continue;
     support(CODECS[id] !== undefined, 'R29', `codec ${id}`);
-    support(CODECS[id]?.decode !== undefined, 'R29', `codec ${CODECS[id]?.name} is not in this runtime`);
   }
 }
 
@@ -101,7 +92,7 @@ export function storedBlocks(
 
 function decode(codec: Codec, payload: Uint8Array, rawBytes: number): Uint8Array {
   try {
-    return codec.decode!(payload, rawBytes);
+    return codec.decode(payload, rawBytes);
   } catch (cause) {
     throw new BrokenRule('R9', `a block of ${codec.name} does not decode: ${String(cause)}`);
   }

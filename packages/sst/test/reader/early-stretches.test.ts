@@ -1,6 +1,6 @@
 /** Cursors that have come far, or are told to, ask for stretches before they need them. */
 import { abortable, ClorthoError, encodeUtf8, systemClock } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   BLOCKED,
@@ -214,12 +214,12 @@ it('shows the same rows whatever was asked for early, across seeks and turns', a
     prefetches: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(move, { maxLength: 12 }), async (moves) => {
+    fc.property(fc.array(move, { maxLength: 12 }), async (moves) => {
       const cursor = await new Scene().cursor();
       let row = await rowAfter(cursor, cursor.seekFirst());
       for (const { seek, by, prefetches } of moves) {
         if (seek !== null) expect(await rowAfter(cursor, cursor.seek(keyOf((row = seek))))).toBe(seek);
-        for (const end = Math.max(0, Math.min(ROWS - 1, row + by)); row !== end; ) {
+        for (const end = Math.max(0, Math.min(ROWS - 1, row + by)); row !== end;) {
           row += Math.sign(by);
           const step = by > 0 ? cursor.next() : cursor.previous();
           if (prefetches) cursor.prefetch();

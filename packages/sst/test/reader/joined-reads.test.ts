@@ -1,6 +1,6 @@
 /** Blocks that are asked for at the same moment: neighbours are one read, and none suffers from another. */
 import { ClorthoError, encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeSst, PUT, type Row, Sst, type SstSource } from '../../src/index.ts';
 import { mapCache, sourceOf } from '../support/sources.ts';
@@ -40,7 +40,7 @@ async function newScene(sizeAfter = bytes.length) {
 it('reads what is asked for and nothing else, in as few reads as the limit allows', async () => {
   const some = fc.uniqueArray(fc.nat(BLOCKS - 1), { maxLength: BLOCKS, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(some, async (asked) => {
+    fc.property(some, async (asked) => {
       const { valueOf, reads, blocks } = await newScene();
       expect(await Promise.all(asked.map(valueOf))).toEqual(asked.map((row) => rows[row]?.value));
       let expected = 0;

@@ -1,6 +1,6 @@
 /** The versions of one key, out of a block that is not decoded: those that a decoded one has. */
 import { compareBytes, encodeUtf8, isClorthoError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BlockBuilder } from '../../src/block/block-builder.ts';
 import { decodeBlock } from '../../src/block/decode-block.ts';
@@ -74,7 +74,7 @@ it('finds the versions of a key wherever bundles and blocks end', async () => {
   });
   const times = fc.oneof(timestampArbitrary, fc.constant(NEVER));
   await fc.assert(
-    fc.asyncProperty(file, fc.array(keyArbitrary), times, async ({ rows, ...options }, others, asOf) => {
+    fc.property(file, fc.array(keyArbitrary), times, async ({ rows, ...options }, others, asOf) => {
       const { sst, cache } = await opened(encodeSst(rows, options).bytes);
       for (const key of [...rows.map((row) => row.key), ...others]) {
         cache.blocks.clear();
@@ -91,9 +91,9 @@ it('finds them as well where the source has blocks at hand, in memory that it us
     blockBytes: fc.constantFrom(64, 300, 32_768),
     codec: fc.constantFrom('none', 'lz4', 'deflate'),
   });
-  const coin = fc.infiniteStream(fc.boolean());
+  const coin = fc.iterator(fc.boolean(), { minLength: Number.POSITIVE_INFINITY });
   await fc.assert(
-    fc.asyncProperty(file, coin, async ({ rows, ...options }, coins) => {
+    fc.property(file, coin, async ({ rows, ...options }, coins) => {
       const { bytes } = encodeSst(rows, options);
       const toss = (): boolean => coins.next().value === true;
       const source: SstSource = {
@@ -110,10 +110,10 @@ it('finds them as well where the source has blocks at hand, in memory that it us
   );
 });
 
-it('of a damaged block, refuses it or has what decoding has', () => {
+it('of a damaged block, refuses it or has what decoding has', async () => {
   const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 3 });
   const some = rowsArbitrary(40).filter((rows) => rows.length > 0);
-  fc.assert(
+  await fc.assert(
     fc.property(some, damage, fc.nat(), fc.nat(1), (rows, changes, chosen, cut) => {
       const [builder, sink] = [new BlockBuilder(), new ByteSink()];
       for (const { key, timestamp, endTimestamp = NEVER, kind, value } of rows)

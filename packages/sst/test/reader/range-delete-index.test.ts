@@ -1,5 +1,5 @@
 import { compareBytes, encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NEVER, NO_FRAGMENT, NO_RANGE_DELETE, type RangeDelete, RangeDeleteIndex } from '../../src/index.ts';
 
@@ -13,8 +13,8 @@ function covers(range: RangeDelete, key: Uint8Array): boolean {
 }
 
 describe('RangeDeleteIndex', () => {
-  it('finds what a look at every range delete finds', () => {
-    fc.assert(
+  it('finds what a look at every range delete finds', async () => {
+    await fc.assert(
       fc.property(
         fc.array(rangeDelete, { maxLength: 12 }),
         fc.array(bytes),
@@ -35,7 +35,7 @@ describe('RangeDeleteIndex', () => {
     );
   });
 
-  it('tells how far keys are covered alike, and how far without a hole', () => {
+  it('tells how far keys are covered alike, and how far without a hole', async () => {
     // All that bounds can be, and one between any two.
     const digits = [0, 1, 2, 3];
     const keys = [
@@ -49,7 +49,7 @@ describe('RangeDeleteIndex', () => {
       ]),
     ].map((key) => Uint8Array.from(key));
     const times = fc.nat({ max: 21 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(rangeDelete, { maxLength: 12 }),
         fc.nat(keys.length - 1),

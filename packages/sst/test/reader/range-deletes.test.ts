@@ -1,6 +1,6 @@
 /** Files with many range deletes: a row is not held against each of them, and opening makes no object of any. */
 import { allSteps, compareBytes, encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { compareRangeDeletes, encodeRangeDeletes, RangeDeleteColumns } from '../../src/file/range-deletes.ts';
 import { encodeSst, PUT, type RangeDelete, RangeDeleteIndex, type Row, Sst } from '../../src/index.ts';
@@ -57,12 +57,12 @@ describe('a file with many range deletes', () => {
   });
 });
 
-it('columns of range deletes are taken exactly if none is empty and all are in order', () => {
+it('columns of range deletes are taken exactly if none is empty and all are in order', async () => {
   const bound = fc.uint8Array({ maxLength: 2, max: 1 });
   const range = fc
     .tuple(bound, bound, fc.integer({ min: -1, max: 1 }))
     .map(([start, end, timestamp]): RangeDelete => ({ start, end, timestamp }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(range, { minLength: 1, maxLength: 3 }), (drawn) => {
       // A column of keys cannot hold them otherwise.
       const written = drawn.toSorted((left, right) => compareBytes(left.start, right.start));

@@ -1,5 +1,5 @@
 import { compareBytes, startsWith } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { minMax } from '../../src/collector/min-max.ts';
 import { FoundRow } from '../../src/reader/found-row.ts';
@@ -47,8 +47,8 @@ async function openBoth(bytes: Uint8Array): Promise<Sst[]> {
 }
 
 describe('findNewest', () => {
-  it('shows the first row of a key, whichever block it begins or ends', () => {
-    fc.assert(
+  it('shows the first row of a key, whichever block it begins or ends', async () => {
+    await fc.assert(
       fc.property(rowsArbitrary(), shapeArbitrary, fc.array(keyArbitrary), (rows, shape, others) => {
         const sst = Sst.openBytes(encodeSst(rows, shape).bytes, { cache: { cache: mapCache(), file: 1 } });
         const found = new FoundRow();
@@ -84,7 +84,7 @@ describe('findNewest', () => {
 describe('get', () => {
   it('gives the version that is visible at a time', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         storedArbitrary,
         rangeDeletesArbitrary,
         shapeArbitrary,
@@ -131,7 +131,7 @@ describe('get', () => {
 describe('scan', () => {
   it('gives what is visible in a range at a time, either way round', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         storedArbitrary,
         rangeDeletesArbitrary,
         shapeArbitrary,
@@ -184,7 +184,7 @@ describe('scan', () => {
 describe('a cursor with bounds', () => {
   it('shows the rows within them, to every move', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         rowsArbitrary(80),
         shapeArbitrary,
         fc.option(keyArbitrary, { nil: undefined }),

@@ -58,7 +58,7 @@ async function newScene(): Promise<{ sst: Sst; reads: () => number; damage: (len
 
 /** Moves on by so many rows, or to the end; returns the key. */
 async function moveOn(cursor: SstCursor, rows: number): Promise<string> {
-  for (let moved = 0; moved < rows; ) {
+  for (let moved = 0; moved < rows;) {
     let step = cursor.next();
     while (step === BLOCKED) step = await cursor.load();
     if (step === END) return 'end';

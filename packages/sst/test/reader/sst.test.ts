@@ -120,8 +120,7 @@ it('a scan shows no older version in the place of one that has ended', async () 
   for (const asOf of [1, 2, 3, 4, 5, 6]) {
     const expected = await sst.get(key, { asOf });
     for (const reverse of [false, true]) {
-      const rows = [];
-      for await (const row of sst.scan({ asOf, reverse })) rows.push(row);
+      const rows = await Array.fromAsync(sst.scan({ asOf, reverse }));
       expect(rows).toEqual(expected === undefined ? [] : [expected]);
     }
   }

@@ -1,6 +1,6 @@
 /** Moves that are given a time: they come to every version that is needed then, and to few others. */
 import { encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   DELETE,
@@ -85,7 +85,7 @@ describe.each([false, true])('reverse=%s', (reverse) => {
       isBounded: fc.boolean(),
     });
     const [lower, upper] = [encodeUtf8('key/0000'), encodeUtf8('key/1')];
-    const property = fc.asyncProperty(scene, async ({ rows, files, asOf, isBounded, ...file }) => {
+    const property = fc.property(scene, async ({ rows, files, asOf, isBounded, ...file }) => {
       const cursors = [];
       for (let number = 0; number < files; number += 1) {
         const own = rows.filter(({ timestamp }) => Math.floor(Math.abs(timestamp) / 7) % files === number);
@@ -163,7 +163,7 @@ describe.each([false, true])('reverse=%s', (reverse) => {
 
   it('blocks that are buried can be skipped: the newest versions are in others, three for a key at most', async () => {
     const counts = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 1, maxLength: 5 });
-    const property = fc.asyncProperty(counts, fc.constantFrom(1, 64, 150), async (each, blockBytes) => {
+    const property = fc.property(counts, fc.constantFrom(1, 64, 150), async (each, blockBytes) => {
       const rows = each.flatMap((count, at) => versions(`key/${at}`, count));
       const { bytes } = encodeSst(rows, { blockBytes });
       const source = sourceOf(bytes);
@@ -234,7 +234,7 @@ describe.each([false, true])('reverse=%s', (reverse) => {
 describe('blocks that are later than what is needed', () => {
   it('are passed over, and nothing else is', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         rowsArbitrary(),
         timestampArbitrary,
         fc.boolean(),
@@ -258,7 +258,7 @@ describe('blocks that are later than what is needed', () => {
     ['endsAbove', 'endTimestamp', 'maxEndTimestamp'],
   ] as const)('… as are those that are earlier: %s', async (bound, ofRow, ofBlock) => {
     await fc.assert(
-      fc.asyncProperty(rowsArbitrary(), fc.nat(), fc.integer({ min: -1, max: 0 }), async (rows, at, off) => {
+      fc.property(rowsArbitrary(), fc.nat(), fc.integer({ min: -1, max: 0 }), async (rows, at, off) => {
         const time = (rows[at % rows.length]?.[ofRow] ?? 0) + off;
         const { bytes } = encodeSst(rows, { blockBytes: 30 });
         const sst = await Sst.open(sourceOf(bytes), { size: bytes.length });

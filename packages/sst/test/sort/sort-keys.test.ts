@@ -1,5 +1,5 @@
 import { compareBytes, concatBytes, randomBelow, type Steps, seededRandom } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sortKeySlices, sortKeySlicesInSteps, sortKeys } from '../../src/sort/sort-keys.ts';
 
@@ -9,8 +9,8 @@ const keyArbitrary = fc.oneof(
 );
 
 describe('sorting keys', () => {
-  it('gives the stable order of byte strings, whatever they share', () => {
-    fc.assert(
+  it('gives the stable order of byte strings, whatever they share', async () => {
+    await fc.assert(
       fc.property(
         fc.array(keyArbitrary, { maxLength: 300, size: 'max' }),
         fc.uint8Array({ maxLength: 9 }),
@@ -29,13 +29,13 @@ describe('sorting keys', () => {
     );
   });
 
-  it('of thousands does so whichever bits differ, and tells of all equal neighbours', () => {
+  it('of thousands does so whichever bits differ, and tells of all equal neighbours', async () => {
     const masks = fc.array(fc.constantFrom(0, 0, 1, 15, 128, 255), {
       minLength: 1,
       maxLength: 14,
       size: 'max',
     });
-    fc.assert(
+    await fc.assert(
       fc.property(masks, fc.constantFrom(10, 500, 3000), fc.nat(), (bits, count, seed) => {
         const random = seededRandom(seed);
         const bytes = Uint8Array.from(
@@ -58,12 +58,12 @@ describe('sorting keys', () => {
     );
   });
 
-  it('of paths does so however deep they part, and however many', () => {
+  it('of paths does so however deep they part, and however many', async () => {
     const names = fc.array(fc.array(keyArbitrary, { minLength: 1, maxLength: 3 }), {
       maxLength: 14,
       size: 'max',
     });
-    fc.assert(
+    await fc.assert(
       fc.property(names, fc.constantFrom(200, 3000, 20_000), fc.nat(), (levels, count, seed) => {
         const random = seededRandom(seed);
         // Most take the first name of a level: runs stay long.

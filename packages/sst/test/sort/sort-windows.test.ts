@@ -1,5 +1,5 @@
 import { allSteps, randomBelow, seededRandom } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scratchOf } from '../../src/assembly/scratch.ts';
 import {
@@ -23,12 +23,12 @@ function keysOf(masks: readonly number[], count: number, seed: number, cutMax = 
 }
 
 describe('sorting by windows', () => {
-  it('is the same with WebAssembly and without, whatever its memory held', () => {
+  it('is the same with WebAssembly and without, whatever its memory held', async () => {
     const masks = fc
       .tuple(fc.nat(40), fc.array(fc.constantFrom(0, 0, 1, 15, 128, 165, 255), { maxLength: 12 }))
       .map(([shared, rest]) => [...new Array<number>(shared).fill(0), ...rest]);
     const counts = fc.constantFrom(1, 2, 64, 333, 2047, 2048);
-    fc.assert(
+    await fc.assert(
       fc.property(masks, counts, fc.nat(), fc.constantFrom(0, 2, 60), (bits, count, seed, cutMax) => {
         const keys = keysOf(bits, count, seed, cutMax);
         scratchOf(1)?.bytes.fill(seed);

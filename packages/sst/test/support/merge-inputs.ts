@@ -1,6 +1,6 @@
 /** Inputs of merges that look into blocks. */
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Block } from '../../src/block/block.ts';
 import type { WorkMemory } from '../../src/block/work-memory.ts';
 import { Sst } from '../../src/reader/sst.ts';

@@ -1,6 +1,6 @@
 /** Arbitrary sorted rows over few short keys, so that versions, prefixes and ties are common. */
 import { compareBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   DELETE,
   MERGE,

@@ -1,5 +1,5 @@
 import { ClorthoError } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Block } from '../../src/block/block.ts';
 import { ChosenRows } from '../../src/block/chosen-rows.ts';
@@ -15,8 +15,8 @@ import { rowsArbitrary } from '../support/rows.ts';
 const collectors = [minMax('timestamps', ({ timestamp }) => timestamp)];
 
 describe('appending the rows of blocks', () => {
-  it('gives the bytes that appending them one by one gives, whichever memory they are in', () => {
-    fc.assert(
+  it('gives the bytes that appending them one by one gives, whichever memory they are in', async () => {
+    await fc.assert(
       fc.property(
         rowsArbitrary(60),
         fc.constantFrom(1, 100, 1000, 32_768),
@@ -51,8 +51,8 @@ describe('appending the rows of blocks', () => {
     );
   });
 
-  it('copies rows that follow each other in a block, and others, of blocks of several inputs', () => {
-    fc.assert(
+  it('copies rows that follow each other in a block, and others, of blocks of several inputs', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(2), { minLength: 1, maxLength: 400 }),
         fc.constantFrom(100, 700, 32_768),

@@ -1,7 +1,7 @@
 /** Blocks out of WebAssembly against those of the writer, byte by byte. */
 import { execFileSync } from 'node:child_process';
 import { compareBytes, concatBytes, encodeUtf8 } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   BlockEncoder,
@@ -62,8 +62,8 @@ const row: fc.Arbitrary<Row> = fc.record({
 });
 
 describe('a block encoder', () => {
-  it('makes the files that the writer makes of the same rows', () => {
-    fc.assert(
+  it('makes the files that the writer makes of the same rows', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(row, { selector: ({ key }) => key.join(), maxLength: 150, size: 'max' }),
         fc.record({

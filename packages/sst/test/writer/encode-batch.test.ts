@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PUT, type Row } from '../../src/row.ts';
 import { encodeBatch } from '../../src/writer/encode-batch.ts';
@@ -6,8 +6,8 @@ import { encodeSst } from '../../src/writer/encode-sst.ts';
 import { rangeDeletesArbitrary, rowsArbitrary } from '../support/rows.ts';
 
 describe('a batch in any order', () => {
-  it('becomes the file of its sorted rows', () => {
-    fc.assert(
+  it('becomes the file of its sorted rows', async () => {
+    await fc.assert(
       fc.property(
         rowsArbitrary(150).chain((rows) =>
           fc.tuple(fc.constant(rows), fc.shuffledSubarray(rows, { minLength: rows.length })),

@@ -1,12 +1,12 @@
 import { concatBytes } from '@clortho/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FileOutput } from '../../src/writer/file-output.ts';
 
 describe('the bytes of a file', () => {
-  it('come out as they went in, whenever they are taken, and belong to who takes them', () => {
+  it('come out as they went in, whenever they are taken, and belong to who takes them', async () => {
     const step = fc.oneof(fc.constant('take' as const), fc.nat(5000));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), fc.nat(20_000), (steps, expectedBytes) => {
         const output = new FileOutput(expectedBytes);
         const expected: Uint8Array[] = [];

@@ -34,10 +34,3 @@ export async function* carryListing<T>(wire: Wire, listing: ListingCall<T>): Asy
   }
   if (lost !== undefined) throw lost.error;
 }
-
-/** Returns everything that an iterable yields. */
-export async function collect<T>(iterable: AsyncIterable<T>): Promise<T[]> {
-  const collected: T[] = [];
-  for await (const item of iterable) collected.push(item);
-  return collected;
-}

@@ -7,7 +7,7 @@
  * - A stale read shows, key by key, a state that was current `staleMs` ago: a blob not yet there, or still there.
  */
 import { ClorthoError, compareBytes, encodeUtf8 } from '@clortho/base';
-import { carryListing, collect } from './carry-listing.ts';
+import { carryListing } from './carry-listing.ts';
 import { type FaultPlan, plansFault } from './fault-plan.ts';
 import type { ObjectsUnderTest, ObjectUnderTest } from './objects-under-test.ts';
 import { type PastStates, pastOf, recordPast } from './past-states.ts';
@@ -102,7 +102,7 @@ export function faultyObjectStore<Counters>(
       const { after, signal } = options ?? {};
       return carryListing(line, {
         prefix,
-        effect: () => collect(inner.list(prefix, { after })),
+        effect: () => Array.fromAsync(inner.list(prefix, { after })),
         staleEffect: (atMs) => listPast(inner, prefix, after, atMs),
         signal,
       });
@@ -153,7 +153,7 @@ async function listPast(
   after: string | undefined,
   atMs: number,
 ): Promise<readonly ObjectUnderTest[]> {
-  const current = await collect(inner.list(prefix, { after }));
+  const current = await Array.fromAsync(inner.list(prefix, { after }));
   const past: Past | undefined = pastOf(inner);
   if (past === undefined) return current;
   const entries = current.filter(({ key }) => !past.has(key));

@@ -8,7 +8,7 @@
  * - Reads are current, unless the plan breaks registers on purpose.
  */
 import { ClorthoError } from '@clortho/base';
-import { carryListing, collect } from './carry-listing.ts';
+import { carryListing } from './carry-listing.ts';
 import { type FaultPlan, plansFault } from './fault-plan.ts';
 import { type PastStates, pastOf, recordPast } from './past-states.ts';
 import type {
@@ -77,7 +77,7 @@ export function faultyRegisterStore<Counters>(
     list: (prefix, options) =>
       carryListing(line, {
         prefix,
-        effect: () => collect(inner.list(prefix)),
+        effect: () => Array.fromAsync(inner.list(prefix)),
         signal: options?.signal,
       }),
     close: line.close,

@@ -47,10 +47,7 @@ export function simulatedProcess({ name, clock, trace }: SimulatedProcessOptions
   let crashed = false;
   let pausedUntilMs = Number.NEGATIVE_INFINITY;
   const end = new AbortController();
-  let tellCrash = (): void => undefined;
-  const whenCrashed = new Promise<void>((resolve) => {
-    tellCrash = resolve;
-  });
+  const { promise: whenCrashed, resolve: tellCrash } = Promise.withResolvers<void>();
   // Every sleep of the process listens; most signals of its code live as long as it does, too.
   setMaxListeners(0, end.signal);
   const joined = new WeakMap<AbortSignal, AbortSignal>();

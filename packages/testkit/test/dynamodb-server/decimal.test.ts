@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   addDecimals,
@@ -36,8 +36,8 @@ describe('a DynamoDB number', () => {
     }
   });
 
-  it('orders and adds like exact arithmetic', () => {
-    fc.assert(
+  it('orders and adds like exact arithmetic', async () => {
+    await fc.assert(
       fc.property(numbers, numbers, (leftText, rightText) => {
         const [left, right] = [parseDecimal(leftText), parseDecimal(rightText)];
         const exact = scaled(leftText) - scaled(rightText);

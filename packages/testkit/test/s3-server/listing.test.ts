@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { elementsOf, textOf } from '../../src/s3-server/xml.ts';
 import { type Send, testBucket } from './bucket.ts';
@@ -32,14 +32,14 @@ function listAll(send: Send, query: Record<string, string>, version: 1 | 2): str
 const bytes = (text: string): Buffer => Buffer.from(text.replace(/^\[(.*)\]$/, '$1'));
 const byteOrder = (left: string, right: string): number => Buffer.compare(bytes(left), bytes(right));
 
-test('pages of any size add up to the whole listing, in byte order, groups once', () => {
+test('pages of any size add up to the whole listing, in byte order, groups once', async () => {
   const key = fc
     .array(fc.constantFrom('a', 'b', '/', '-', '0', 'é', '\uff5e', '😀', ' ', '+'), {
       minLength: 1,
       maxLength: 5,
     })
     .map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.uniqueArray(key, { maxLength: 20 }),
       fc.constantFrom('', 'a', 'a/', 'b/'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeAwsChunked } from '../../src/s3-server/aws-chunked.ts';
 import { S3Error } from '../../src/s3-server/s3-error.ts';
@@ -15,8 +15,8 @@ function framed(chunks: readonly Uint8Array[], trailer: string): Buffer {
   return Buffer.concat([...parts, Buffer.from(`0\r\n${trailer}\r\n`)]);
 }
 
-test('a framed body gives back its bytes and trailers', () => {
-  fc.assert(
+test('a framed body gives back its bytes and trailers', async () => {
+  await fc.assert(
     fc.property(body, (chunks) => {
       const decoded = decodeAwsChunked(framed(chunks, 'X-Amz-Checksum-Crc32: AAAAAA==\r\n'));
       expect(Buffer.compare(decoded.bytes, Buffer.concat(chunks))).toBe(0);
@@ -33,8 +33,8 @@ test('a framed body that ends early is refused, wherever it ends', () => {
   expect(decodeAwsChunked(whole).bytes.length).toBe(11);
 });
 
-test('texts survive XML, whatever they contain', () => {
-  fc.assert(
+test('texts survive XML, whatever they contain', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       fc.pre(text.isWellFormed());
       const xml = document('Root', [element('Key', text), element('Key', 'second')]);

@@ -67,7 +67,7 @@ export async function openNxtRocksdb({
     getMany: (keys) => db.getMany(keys),
     async scan(visit) {
       const iterator = db.iterator({ highWaterMarkBytes: HIGH_WATER_BYTES });
-      for (let finished = false; !finished; ) finished = visitRows(iterator._nextvSync(CHUNK_ROWS), visit);
+      for (let finished = false; !finished;) finished = visitRows(iterator._nextvSync(CHUNK_ROWS), visit);
       await iterator.close();
     },
     async scanFrom(from, count, visit) {

@@ -9,7 +9,7 @@ const WAIT_MS_MOST = 30_000;
 /** Waits until the process hardly works any more. */
 export async function comeToRest(): Promise<void> {
   const began = systemClock.monotonic();
-  for (let calm = 0; calm < CALM_LOOKS && systemClock.monotonic() - began < WAIT_MS_MOST; ) {
+  for (let calm = 0; calm < CALM_LOOKS && systemClock.monotonic() - began < WAIT_MS_MOST;) {
     const before = process.cpuUsage();
     await systemClock.sleep(LOOK_MS);
     const { user, system } = process.cpuUsage(before);

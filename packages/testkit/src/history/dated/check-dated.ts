@@ -23,9 +23,7 @@ import { staleReadFinding } from './stale-reads.ts';
 
 /** An order, a finding, or neither because the search was given up. */
 export type DatedOutcome =
-  | { readonly order: readonly number[] }
-  | { readonly finding: DatedFinding }
-  | undefined;
+  { readonly order: readonly number[] } | { readonly finding: DatedFinding } | undefined;
 
 /** Checks a history whose acknowledged writes all have timestamps. */
 export function checkDated(

@@ -160,7 +160,7 @@ function judge(
     if (finding !== undefined) return finding;
   }
   // Going ahead for one key may take others further, so all are looked at again until nothing moves.
-  for (let hasMoved = true; hasMoved; ) {
+  for (let hasMoved = true; hasMoved;) {
     hasMoved = false;
     for (const read of reads) {
       const all = versions.get(read.key) ?? [];

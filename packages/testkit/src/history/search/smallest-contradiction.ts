@@ -24,7 +24,7 @@ export function smallestContradiction(operations: Operations): Operations {
   const keepIfContradictory = (candidate: Operations): void => {
     if (candidate.length > 0 && hasNoOrder(candidate)) left = candidate;
   };
-  for (let size = Number.POSITIVE_INFINITY; sizeOf(left) < size; ) {
+  for (let size = Number.POSITIVE_INFINITY; sizeOf(left) < size;) {
     size = sizeOf(left);
     for (const key of new Set(left.flatMap(keysOf))) keepIfContradictory(withoutKey(left, key));
     for (const operation of left) keepIfContradictory(withoutReads(left, operation.index));
