@@ -8,8 +8,7 @@
  *
  * Invariants:
  * - No byte is given out twice. Pieces are zeros at first, and aligned as memory of their own would be.
- * - Slabs cannot be transferred to another thread: that would take the bytes of all their pieces away. A byte stream
- *   (`type: 'bytes'`) that is given a piece may detach its slab all the same; later pieces are cut from a new one.
+ * - Slabs cannot be transferred, to another thread or a byte stream: that would take the bytes of all their pieces away.
  */
 import { markAsUntransferable } from 'node:worker_threads';
 
@@ -34,7 +33,6 @@ export class Slabs {
 
   /** Cuts a piece of `length` bytes, those of a slab at most, and returns where it starts in what {@link Slabs.memory} is afterwards. */
   cut(length: number): number {
-    // A slab that was detached has no length.
     if (this.#used + length >= this.bytes.length) this.#renew();
     const start = this.#used;
     this.#used += (length + ALIGNMENT - 1) & -ALIGNMENT;

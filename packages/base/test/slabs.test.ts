@@ -19,18 +19,12 @@ it('pieces of slabs are aligned zeros, and no byte is in two', async () => {
   );
 });
 
-it.each([0, 8])('a slab that a byte stream has taken away is not cut any further: %i bytes', (length) => {
-  const slabs = new Slabs(64);
-  slabs.cut(length);
-  try {
-    void new ReadableStream({
-      type: 'bytes',
-      start: (stream) => stream.enqueue(new Uint8Array(slabs.memory)),
-    });
-  } catch (error) {
-    // A runtime may refuse it.
-    expect(error).toBeInstanceOf(Error);
-  }
-  slabs.cut(length);
-  expect(slabs.memory.byteLength).toBe(64);
+it('a slab cannot be taken away', () => {
+  const { memory, bytes } = new Slabs(64);
+  const start = (stream: ReadableByteStreamController): void =>
+    stream.enqueue(bytes as Uint8Array<ArrayBuffer>);
+  expect(() => new ReadableStream({ type: 'bytes', start })).toThrow('not detachable');
+  expect(() => memory.transfer()).toThrow('not detachable');
+  expect(() => structuredClone(memory, { transfer: [memory] })).toThrow('Cannot transfer');
+  expect(memory.byteLength).toBe(64);
 });

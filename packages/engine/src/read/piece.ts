@@ -10,7 +10,7 @@
  * Invariants:
  * - Only rows of pieces are copied. Nothing but a row refers to its bytes: whoever has it may write to them.
  */
-import { bytesOf, EMPTY_BYTES, writeBytes } from '@clortho/base';
+import { bytesOf, writeBytes } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import type { Block } from '@clortho/sst';
 import type { ScanRow } from '../api.ts';
@@ -36,8 +36,6 @@ export class Piece {
   #memory: ArrayBuffer | undefined;
   #keyShift = 0;
   #valueShift = 0;
-  /** All of that memory: empty before, and once a byte stream has detached it with a row of any scan. */
-  #copied: Uint8Array = EMPTY_BYTES;
 
   /** Whether it has no rows. */
   get isEmpty(): boolean {
@@ -70,7 +68,7 @@ export class Piece {
   /** Takes the first row. */
   takeRow(): ScanRow {
     const { block } = this;
-    if (block !== undefined && this.#copied.length === 0) Piece.#copy(this, block);
+    if (block !== undefined && this.#memory === undefined) Piece.#copy(this, block);
     const row = this.isBackward ? --this.to : this.from++;
     if (block === undefined) return (this.#resolved as ResolvedRow).copy();
     const memory = this.#memory as ArrayBuffer;
@@ -94,7 +92,6 @@ export class Piece {
     this.block = undefined;
     this.#resolved?.clear();
     this.#memory = undefined;
-    this.#copied = EMPTY_BYTES;
     this.from = this.to;
   }
 
@@ -117,7 +114,6 @@ export class Piece {
     for (let piece = first; piece !== last.next; piece = piece.next as Piece) {
       if (piece.block !== block) continue;
       piece.#memory = room.memory;
-      piece.#copied = room.bytes;
       piece.#keyShift = keyAt - keyStart;
       piece.#valueShift = valueAt - valueStart;
     }

@@ -29,7 +29,7 @@ export class SparePieces {
   /** Takes the memory behind `bytes`, all of it, away from everybody. The smallest piece goes where there are too many. */
   give({ buffer }: Uint8Array): void {
     if (!(buffer instanceof ArrayBuffer) || buffer.byteLength === 0) return;
-    this.#pieces.push(new Uint8Array(structuredClone(buffer, { transfer: [buffer] })));
+    this.#pieces.push(new Uint8Array(buffer.transfer()));
     this.#pieces.sort((left, right) => right.length - left.length);
     for (const piece of this.#pieces.splice(PIECES_MAX)) freeMemory(piece);
   }
