@@ -32,6 +32,3 @@ allowBuilds:
   esbuild: false
   lmdb: false
   msgpackr-extract: false
-
-minimumReleaseAgeExclude:
-  - "@aws-sdk/client-s3@3.1203.0"

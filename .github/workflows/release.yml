@@ -16,17 +16,16 @@ jobs:
       # Trusted publishing: the registry believes this workflow's identity, so there is no token to keep.
       id-token: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: "26"
       - run: npm test
       - run: npm install --global pnpm@12.31.0
       # Opens or updates the pull request that raises the versions; once that is merged, publishes them.
-      - uses: changesets/action@v1
+      - uses: changesets/action@v2
         with:
-          version: pnpm changeset version
-          publish: pnpm release
+          version-script: pnpm changeset version
+          publish-script: pnpm release
         env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           NPM_CONFIG_PROVENANCE: "true"
