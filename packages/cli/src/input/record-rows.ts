@@ -1,5 +1,6 @@
 /** From records to rows: which column is the key, and what becomes the value. */
 import { ClorthoError } from '@clortho/base';
+import { memberText } from './member-text.ts';
 import type { SourceRecord } from './read-records.ts';
 
 /** A key and a value. */
@@ -29,7 +30,7 @@ export function rowOf(record: SourceRecord, keyColumn: string, valueColumn: stri
   };
 }
 
-/** Returns a column as text: as JSON if it is none, in which numbers that a double cannot hold are as they were written. */
+/** Returns a column as text: as JSON if it is none, and as it was written if a double cannot hold one of its numbers. */
 function textOf({ line, fields, json = '' }: SourceRecord, column: string): string {
   const value = Object.hasOwn(fields, column) ? fields[column] : undefined;
   if (value === undefined) {
@@ -40,11 +41,14 @@ function textOf({ line, fields, json = '' }: SourceRecord, column: string): stri
     );
   }
   if (typeof value === 'string') return value;
-  return JSON.stringify(MAY_BE_ROUNDED.test(json) ? JSON.parse(json, keepDigits)[column] : value);
+  const written = MAY_BE_ROUNDED.test(json) ? memberText(json, column) : '';
+  return numbersIn(written).every(isExact) ? JSON.stringify(value) : written;
 }
 
-function keepDigits(_name: string, value: unknown, { source = '' }: { source?: string } = {}): unknown {
-  return typeof value === 'number' && !isExact(source) ? JSON.rawJSON(source) : value;
+function numbersIn(json: string): readonly string[] {
+  // Without escapes a string is what lies between two quotes.
+  const outside = json.replace(/\\./g, '').replace(/"[^"]*"/g, '');
+  return outside.match(/-?\d[\d.eE+-]*/g) ?? [];
 }
 
 /** Tells whether a number has the same digits once it was read, and no other integer has them. */
