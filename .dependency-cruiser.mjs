@@ -19,7 +19,7 @@ const LAYERS = [
 const TEST_HARNESS = 'testkit';
 
 /** Everything under a package that is not shipped, and so may use the test harness. */
-const NOT_SHIPPED = '(test|bench|fuzz|sim)';
+const NOT_SHIPPED = '(test|fuzz|sim)';
 
 /** Packages that are never published. */
 const PRIVATE = ['bench'];
@@ -46,7 +46,7 @@ const rulesOf = (name, lower) => [
     comment: `other packages reach ${name} through its package entry, never by a path into its sources`,
     severity: 'error',
     from: { path: '^packages/', pathNot: `^packages/${name}/` },
-    to: { path: `^packages/${name}/(src|test|bench|fuzz|sim)/` },
+    to: { path: `^packages/${name}/(src|test|fuzz|sim)/` },
   },
 ];
 

@@ -11,7 +11,6 @@ catalog:
   "@aws-sdk/credential-provider-node": 3.973.7
   asciichart: 1.5.25
   bloom-filters: 3.0.4
-  classic-level: 3.0.0
   cli-progress: 3.12.0
   cli-table3: 0.6.5
   commander: 15.1.0
@@ -28,7 +27,6 @@ catalog:
 
 # Their prebuilt binaries load without a build step.
 allowBuilds:
-  classic-level: false
   esbuild: false
   lmdb: false
   msgpackr-extract: false

@@ -5,6 +5,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import type { Report } from '../src/report/report.ts';
 import { withTemporaryFolder } from '../src/workload/temporary-folder.ts';
 
 const ENDLESS_RUN = `
@@ -41,6 +42,17 @@ test.each(['null', '{}', '{"lines":[],"skipped":[]}'])('%s is no earlier run tha
     expect(run('peers', '--check', '--from', path).status).toBe(2);
   }),
 );
+
+test.each([
+  ['sst', '--rows 10000 --rounds 1'],
+  ['compaction', '--rows 2000 --rounds 1'],
+])('a short run of %s comes to its figures', { timeout: 120_000 }, (name, words) => {
+  const { status, stdout, stderr } = run(name, '--json', ...words.split(' '));
+  expect(status, stderr).toBe(0);
+  const figures = (JSON.parse(stdout) as Report).sections.flatMap((section) => section.figures);
+  expect(figures).not.toEqual([]);
+  expect(figures.filter(({ value }) => !Number.isFinite(value))).toEqual([]);
+});
 
 test('a run that is interrupted leaves no folder behind', () =>
   withTemporaryFolder(async (folder) => {

@@ -11,6 +11,7 @@
 import { crc32 } from 'node:zlib';
 import { copyBytes, hashBytes, writeBytes } from '@clortho/base';
 import { compressSync, uncompressSync } from 'lz4-napi';
+import { BareFilter } from '../workload/bare-filter.ts';
 import { KEY_BYTES } from '../workload/rows.ts';
 import { eachRow, type MergeRows, NUMBER_START, ROW_BYTES, RUNS } from './merge-rows.ts';
 
@@ -30,9 +31,6 @@ interface Input {
 const LENGTH_BYTES = 2;
 const STRIDE = ROW_BYTES + LENGTH_BYTES;
 const BLOCK_BYTES = Math.floor((32 * 1024) / STRIDE) * STRIDE;
-
-const LINE_BITS = 256;
-const BITS_PER_KEY = 12;
 
 /** Returns a function that merges the rows once and returns how many there were. */
 export function mergeKernel(rows: MergeRows, codec: KernelCodec): () => number {
@@ -58,8 +56,7 @@ export function mergeKernel(rows: MergeRows, codec: KernelCodec): () => number {
 
 function mergeOnce(bytes: Buffer, inputs: readonly Input[], rows: number, isPacked: boolean): number {
   const tree = new LoserTree(bytes, inputs);
-  const lines = Math.ceil((rows * BITS_PER_KEY) / LINE_BITS);
-  const filter = new Uint32Array(lines * 8);
+  const filter = new BareFilter(rows);
   const hash = { low: 0, high: 0 };
   let file: Uint8Array[] = [];
   let check = 0;
@@ -76,7 +73,7 @@ function mergeOnce(bytes: Buffer, inputs: readonly Input[], rows: number, isPack
   for (let input = tree.first(); input !== undefined; input = tree.next()) {
     bytes.copyWithin(at, input.at, input.at + STRIDE);
     hashBytes(bytes, at, at + KEY_BYTES, hash);
-    addTo(filter, lines, hash.low, hash.high);
+    filter.add(hash.low, hash.high);
     input.at += STRIDE;
     at += STRIDE;
     merged += 1;
@@ -159,18 +156,6 @@ class LoserTree {
     input.at = input.start;
     input.end = input.start + raw.length;
   }
-}
-
-function addTo(words: Uint32Array, lines: number, low: number, high: number): void {
-  const at = Math.floor((high * lines) / 2 ** 32) * 8;
-  (words[at] as number) |= 1 << (Math.imul(low, 0x47b6137b) >>> 27);
-  (words[at + 1] as number) |= 1 << (Math.imul(low, 0x44974d91) >>> 27);
-  (words[at + 2] as number) |= 1 << (Math.imul(low, 0x8824ad5b) >>> 27);
-  (words[at + 3] as number) |= 1 << (Math.imul(low, 0xa2b7289d) >>> 27);
-  (words[at + 4] as number) |= 1 << (Math.imul(low, 0x705495c7) >>> 27);
-  (words[at + 5] as number) |= 1 << (Math.imul(low, 0x2df1424b) >>> 27);
-  (words[at + 6] as number) |= 1 << (Math.imul(low, 0x9efc4947) >>> 27);
-  (words[at + 7] as number) |= 1 << (Math.imul(low, 0x5c6bfb31) >>> 27);
 }
 
 function packedRuns(rows: MergeRows): Buffer[] {
