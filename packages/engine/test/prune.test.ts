@@ -37,10 +37,8 @@ function between(low: number, high: number, onEnd?: (report: PruneReport) => voi
   };
 }
 
-async function collect(rows: AsyncIterable<ScanRow>): Promise<string[]> {
-  const found: string[] = [];
-  for await (const { key, value, timestamp } of rows) found.push(`${text(key)}=${text(value)}@${timestamp}`);
-  return found;
+function collect(rows: AsyncIterable<ScanRow>): Promise<string[]> {
+  return Array.fromAsync(rows, ({ key, value, timestamp }) => `${text(key)}=${text(value)}@${timestamp}`);
 }
 
 describe('a pruned scan', () => {

@@ -122,9 +122,7 @@ function* groupByPlace(change: FileChange): Steps<Map<number, Map<Tier, PlaceCha
   const families = new Map<number, Map<Tier, PlaceChange>>();
   const placeOf = ({ family, tier }: FileReference): PlaceChange => {
     const tiers = families.getOrInsertComputed(family, () => new Map<Tier, PlaceChange>());
-    const place: PlaceChange = tiers.get(tier) ?? { added: [], parts: new Map(), removed: new Set() };
-    tiers.set(tier, place);
-    return place;
+    return tiers.getOrInsertComputed(tier, () => ({ added: [], parts: new Map(), removed: new Set() }));
   };
   yield* eachInSteps(change.added, (file) => {
     const { added, parts } = placeOf(file);

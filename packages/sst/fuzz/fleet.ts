@@ -80,7 +80,7 @@ function startWorker(): ChildProcess {
 
 /** Returns the result of an order, or what became of the worker instead. */
 async function ask(worker: ChildProcess, order: Order): Promise<CasesResult | string> {
-  const { promise, settle } = outcome();
+  const { promise, resolve: settle } = Promise.withResolvers<CasesResult | string>();
   const onMessage = (result: unknown): void => settle(result as CasesResult);
   const onExit = (code: number | null, signal: string | null): void => {
     settle(`the process died: ${signal ?? `exit code ${code}`}`);
@@ -92,15 +92,4 @@ async function ask(worker: ChildProcess, order: Order): Promise<CasesResult | st
   clearTimeout(timer);
   worker.off('message', onMessage).off('exit', onExit);
   return result;
-}
-
-function outcome(): {
-  readonly promise: Promise<CasesResult | string>;
-  readonly settle: (value: CasesResult | string) => void;
-} {
-  let settle: (value: CasesResult | string) => void = () => undefined;
-  const promise = new Promise<CasesResult | string>((resolve) => {
-    settle = resolve;
-  });
-  return { promise, settle };
 }

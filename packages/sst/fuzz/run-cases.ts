@@ -69,7 +69,7 @@ async function runCase(
       number,
       kind: trial?.kind ?? 'none',
       problem: problemOf(error),
-      bytes: trial && Buffer.from(trial.bytes).toString('base64'),
+      bytes: trial?.bytes.toBase64(),
     };
   }
 }

@@ -18,7 +18,6 @@ const OPTIONAL_AT = 48;
 const CODECS_AT = 54;
 
 const all = readGolden('v1');
-const beyond = all.filter((golden) => !all.includes(golden));
 
 function open({ bytes, collectors, timestamp }: Golden): Sst {
   return Sst.openBytes(bytes, { collectors, timestamp });
@@ -111,10 +110,6 @@ it.each(all.filter(({ options }) => options.codec === 'none'))(
     expect(Buffer.from(written).toString('hex')).toBe(Buffer.from(bytes).toString('hex'));
   },
 );
-
-it.each(beyond)('the golden file $name is refused cleanly by a runtime without its codec', (golden) => {
-  expect(outcomeOf(golden.bytes)).toEqual({ reader: 'CLORTHO_UNSUPPORTED', naive: 'R29 unsupported' });
-});
 
 /** What becomes of a file when it is opened: of the reader its code, of the second decoder the rule and the outcome. */
 function outcomeOf(bytes: Uint8Array): { reader: string; naive: string } {

@@ -36,7 +36,7 @@ export function statisticText(
   if (bytes.length === 0) return '-';
   const text = kind?.read(bytes, rows)?.text;
   if (text === undefined) {
-    const hex = `x'${Buffer.from(bytes.subarray(0, charactersMax)).toString('hex')}'`;
+    const hex = `x'${bytes.subarray(0, charactersMax).toHex()}'`;
     return cut(hex, charactersMax);
   }
   return cut(text, charactersMax);

@@ -4,8 +4,7 @@ import type { StoreStats } from '@clortho/engine';
 /** Returns the JSON text of `value`, with byte arrays as hexadecimal strings, and without the rows of files that are in the manifest. */
 export function jsonText(value: unknown): string {
   return JSON.stringify(value, (_, each: unknown) => {
-    if (each instanceof Uint8Array)
-      return Buffer.from(each.buffer, each.byteOffset, each.length).toString('hex');
+    if (each instanceof Uint8Array) return each.toHex();
     return isFileEntry(each) ? { ...each, content: undefined } : each;
   });
 }

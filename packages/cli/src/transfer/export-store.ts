@@ -147,8 +147,8 @@ function keysOf({ minKey, maxKey }: SstSummary): {
   readonly lastKeyHex: string;
 } {
   return {
-    firstKeyHex: Buffer.from(minKey).toString('hex'),
-    lastKeyHex: Buffer.from(maxKey).toString('hex'),
+    firstKeyHex: minKey.toHex(),
+    lastKeyHex: maxKey.toHex(),
   };
 }
 

@@ -122,8 +122,8 @@ async function checkFile(path: string, line: FileLine, signal: AbortSignal | und
     const isListed =
       bytes === line.bytes &&
       rows === line.rows &&
-      Buffer.from(minKey).toString('hex') === line.firstKeyHex &&
-      Buffer.from(maxKey).toString('hex') === line.lastKeyHex;
+      minKey.toHex() === line.firstKeyHex &&
+      maxKey.toHex() === line.lastKeyHex;
     if (!isListed) throw anotherFile(line);
     const footer = await footerOf(handle, sst);
     await sst.verify(signal);

@@ -113,7 +113,7 @@ function anyWindow(state: CompactionState, options: KvOptions, index: number): P
   for (const file of filesOf(state, 'history')) {
     if (busy.has(file.id)) continue;
     const { start } = windowOf(file.maxEndTimestamp, windows);
-    byStart.set(start, [...(byStart.get(start) ?? []), file]);
+    byStart.getOrInsert(start, []).push(file);
   }
   const inputs = [...byStart.values()][index % Math.max(1, byStart.size)];
   return inputs === undefined ? NOTHING : planOf(state, options, [], inputs, 'history');

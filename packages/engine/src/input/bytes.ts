@@ -9,7 +9,7 @@ const PASSING_TEXT_MAX = 16 * 1024;
 const passing = new Uint8Array(3 * PASSING_TEXT_MAX);
 const encoder = new TextEncoder();
 const passingWords = new DataView(passing.buffer);
-/** Copies of keys, in memory that no result shares: a caller may detach that. Row filters borrow them. */
+/** Copies of keys, in memory that no result shares: a caller may write to all of that. Row filters borrow them. */
 const copies = new CopyPool();
 /** A loop is faster for so few characters, if they are ASCII. */
 const LOOP_TEXT_MAX = 28;

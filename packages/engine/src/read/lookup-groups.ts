@@ -44,9 +44,7 @@ export function byLoad(blocked: readonly Running[]): Group[] {
   for (const running of blocked) {
     const { file, block } = running.lookup;
     const blocks = files.getOrInsertComputed(file?.id, () => new Map<number, Running[]>());
-    const group = blocks.get(block);
-    if (group === undefined) blocks.set(block, [running]);
-    else group.push(running);
+    blocks.getOrInsertComputed(block, () => []).push(running);
   }
   return [...files.values()].flatMap((blocks) =>
     [...blocks]

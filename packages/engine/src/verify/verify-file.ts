@@ -82,10 +82,7 @@ export async function verifyFile(
   const lost = family === undefined ? [] : await lostRows(context, live, family, problems.hidden, signal);
   const [first] = lost;
   if (first !== undefined)
-    report(
-      'bounds',
-      `rows are hidden: rows=${lost.length} first=0x${Buffer.from(first.key).toString('hex')}`,
-    );
+    report('bounds', `rows are hidden: rows=${lost.length} first=0x${first.key.toHex()}`);
   return { findings, rows: sst.summary.rows, problems, isMissing: false };
 }
 

@@ -125,8 +125,7 @@ class TierOrder {
     const isSameKey = this.#key !== undefined && compareBytes(this.#key, key) === 0;
     const found =
       kind === PUT ? this.#problemOf(isSameKey, timestamp, endTimestamp) : `${this.#tier} holds values only`;
-    if (found !== undefined)
-      this.problem ??= `${found}: key=0x${Buffer.from(key).toString('hex')} timestamp=${timestamp}`;
+    if (found !== undefined) this.problem ??= `${found}: key=0x${key.toHex()} timestamp=${timestamp}`;
     this.#key = key;
     this.#newerTimestamp = timestamp;
   }

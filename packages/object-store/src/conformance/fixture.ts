@@ -15,10 +15,8 @@ export function pattern(length: number, seed: number): Uint8Array {
 }
 
 /** Returns the listed keys. */
-export async function keysOf(store: ObjectStore, prefix: string, options?: ListOptions): Promise<string[]> {
-  const keys: string[] = [];
-  for await (const { key } of store.list(prefix, options)) keys.push(key);
-  return keys;
+export function keysOf(store: ObjectStore, prefix: string, options?: ListOptions): Promise<string[]> {
+  return Array.fromAsync(store.list(prefix, options), ({ key }) => key);
 }
 
 /** Returns the keys in the order of their UTF-8 bytes. */

@@ -22,7 +22,7 @@ export function randomRows(draw: Draw, count: number, isTimeless: boolean): Row[
       kind,
       value: kind === DELETE ? new Uint8Array(0) : value(index),
     };
-    rows.set(`${Buffer.from(row.key).toString('hex')}@${row.timestamp}`, row);
+    rows.set(`${row.key.toHex()}@${row.timestamp}`, row);
   }
   return [...rows.values()].sort(
     (left, right) => compareBytes(left.key, right.key) || right.timestamp - left.timestamp,

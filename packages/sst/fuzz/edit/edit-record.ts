@@ -48,7 +48,7 @@ export function editBloomJson(draw: Draw, bytes: Uint8Array): Uint8Array {
     case 4: {
       // Filters of other sizes that are right in themselves, down to those with hardly a bit.
       const size = draw.pick([1, 2, 7, 8, 9, 63, 64, 65, 800]);
-      const content = Buffer.from(draw.bytes(Math.ceil(size / 8))).toString('base64');
+      const content = draw.bytes(Math.ceil(size / 8)).toBase64();
       record['_size'] = size;
       record['_nbHashes'] = draw.pick([1, 1, 2, size, 64, 65]);
       record['_filter'] = { size: Math.ceil(size / 8) * 8, content };

@@ -135,5 +135,5 @@ function checkProperties(tail: Tail, facts: RowFacts): void {
 }
 
 function textOf(fact: number | Uint8Array): string {
-  return typeof fact === 'number' ? String(fact) : `0x${Buffer.from(fact).toString('hex')}`;
+  return typeof fact === 'number' ? String(fact) : `0x${fact.toHex()}`;
 }

@@ -116,8 +116,7 @@ export class SstWriter {
   /**
    * Creates a writer of an empty file.
    *
-   * @throws {ClorthoError} `CLORTHO_INVALID` for options out of bounds, `CLORTHO_UNSUPPORTED` for a codec that this
-   *   runtime does not have.
+   * @throws {ClorthoError} `CLORTHO_INVALID` for options out of bounds, `CLORTHO_UNSUPPORTED` for a codec of an unknown name.
    */
   constructor(options: SstWriterOptions = {}) {
     this.#options = resolveWriterOptions(options);

@@ -40,9 +40,7 @@ const OF_THE_CONNECTION: ReadonlySet<string> = new Set([
 
 /** Reads a message to its end. Rejects if the sender goes away before. */
 export async function readWhole(message: IncomingMessage): Promise<WholeMessage> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of message) chunks.push(chunk as Buffer);
-  const body = Buffer.concat(chunks);
+  const body = Buffer.concat(await Array.fromAsync<Buffer>(message));
   const rawHeaders: string[] = [];
   for (let index = 0; index + 1 < message.rawHeaders.length; index += 2) {
     const name = message.rawHeaders[index] as string;

@@ -24,7 +24,7 @@ export async function answerOf(ask: () => unknown): Promise<Answer> {
 
 /** Returns a text for numbers, strings, bytes, and arrays and records of them. */
 export function textOf(value: unknown): string {
-  if (isBytes(value)) return `<${Buffer.from(value).toString('hex')}>`;
+  if (isBytes(value)) return `<${value.toHex()}>`;
   if (Array.isArray(value)) return `[${value.map(textOf).join(', ')}]`;
   if (typeof value === 'object' && value !== null) {
     const fields = Object.entries(value).filter(([, field]) => field !== undefined);

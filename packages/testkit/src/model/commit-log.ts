@@ -69,8 +69,7 @@ export function commitLog(
   const rememberKey = (operation: ModelOperation): void => {
     if (operation.type !== 'put' && operation.type !== 'merge') return;
     const name = operation.family ?? FAMILY_DEFAULT;
-    const keys = keysByFamily.get(name) ?? new Map<string, Uint8Array>();
-    keysByFamily.set(name, keys.set(latin1(operation.key), operation.key));
+    keysByFamily.getOrInsertComputed(name, () => new Map()).set(latin1(operation.key), operation.key);
   };
 
   return {

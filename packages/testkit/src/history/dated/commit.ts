@@ -95,7 +95,7 @@ function groupsOf(
   let groups: { readonly shards: Set<string | number>; readonly members: PreparedOperation[] }[] = [];
   for (const operation of operations) {
     const shards = new Set([...operation.writes.keys()].map(shardOf));
-    const touching = groups.filter((group) => [...shards].some((shard) => group.shards.has(shard)));
+    const touching = groups.filter((group) => !group.shards.isDisjointFrom(shards));
     const members = [...touching.flatMap((group) => group.members), operation];
     groups = groups.filter((group) => !touching.includes(group));
     groups.push({ shards: new Set([...touching.flatMap((group) => [...group.shards]), ...shards]), members });
