@@ -36,12 +36,7 @@ describe('a pooled copy', () => {
   it('cannot be taken away by a transfer of its memory', () => {
     const copy = pooledCopy(new Uint8Array(200).fill(7), 0, 200);
     const { port1, port2 } = new MessageChannel();
-    // Depending on the runtime the transfer becomes a copy or fails; the bytes stay here either way.
-    try {
-      port1.postMessage(copy, [copy.buffer as ArrayBuffer]);
-    } catch (error) {
-      expect(error).toBeInstanceOf(Error);
-    }
+    expect(() => port1.postMessage(copy, [copy.buffer as ArrayBuffer])).toThrow(DOMException);
     port2.close();
     expect(copy.length).toBe(200);
     expect(copy[199]).toBe(7);

@@ -55,11 +55,7 @@ describe('results', () => {
     const { port1: port } = new MessageChannel();
     const seen: unknown[] = [];
     for await (const { value } of store.scan()) {
-      try {
-        port.postMessage(value, [value.buffer]);
-      } catch {
-        // Newer versions of Node say so, older ones copy.
-      }
+      expect(() => port.postMessage(value, [value.buffer])).toThrow(DOMException);
       seen.push(text(value));
     }
     port.close();

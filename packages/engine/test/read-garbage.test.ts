@@ -52,7 +52,7 @@ it('a scan holds no more of a large store than of a small one', () => {
 
 it('dead chunks are collected young, before they are enough to begin a full collection', () => {
   const bytes = printedBy('dead-chunks.js', '--min-semi-space-size=16', '--max-semi-space-size=16');
-  // They are 5 MiB on Node 20 and 11 on Node 24; without ballast, 32 and 88.
+  // They are 5 MiB; without ballast, 70.
   expect(bytes).toBeLessThan(16 * 2 ** 20);
 });
 
