@@ -63,13 +63,15 @@ async function writeBatch(client: Client): Promise<void> {
     throw error;
 }
 
+/** Puts a key if it is absent; at times twice at once, as an event comes that was delivered again. */
 async function putIf(client: Client): Promise<void> {
   const { random, scenario } = client.world;
   const key = pick(random, scenario.keys);
-  const value = client.freshValue();
-  await attemptWrite(client, new Map([[key, value]]), [{ key, value: undefined }], () =>
-    client.store.put(key, value, { ifAbsent: true }),
-  );
+  const attempt = (value: string): Promise<unknown> =>
+    attemptWrite(client, new Map([[key, value]]), [{ key, value: undefined }], () =>
+      client.store.put(key, value, { ifAbsent: true }),
+    );
+  await Promise.all(Array.from({ length: between(random, 1, 2) }, client.freshValue).map(attempt));
 }
 
 async function transact(client: Client): Promise<void> {

@@ -11,7 +11,7 @@ import type { Clock } from '@clortho/base';
 import type { WriteResult } from '../api.ts';
 
 /** Who waits for a batch. */
-interface Caller {
+export interface Caller {
   readonly batch: { readonly bytes: number };
   readonly resolve: (result: WriteResult) => void;
 }

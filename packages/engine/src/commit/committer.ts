@@ -17,14 +17,15 @@
 import { type Clock, ClorthoError, Pace, type Random, Rounds, shared } from '@clortho/base';
 import { mintToken } from '@clortho/manifest';
 import type { WriteResult } from '../api.ts';
+import type { Expectation } from '../input/batch.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { noteCommit } from '../metrics/observed-write.ts';
 import { LOST, RACES_AT_ONCE } from '../view/races.ts';
-import { Answers } from './answers.ts';
+import { Answers, type Caller } from './answers.ts';
 import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';
 import { CatchUp } from './catch-up.ts';
 import { CommitQueue } from './commit-queue.ts';
-import { allHold, askConditions, sharesConditions } from './condition.ts';
+import { allHold, askConditions, conflictOf, contends, sharesConditions } from './condition.ts';
 import type { EncodedRows } from './encode-rows.ts';
 import {
   type CommitRequest,
@@ -34,6 +35,7 @@ import {
   type Pending,
   stillWanted,
 } from './pending.ts';
+import { splitRivals } from './rivals.ts';
 import { Swapper, type SwapperContext, shardsOf } from './swapper.ts';
 import { type Upload, Uploader, type UploaderContext } from './uploader.ts';
 
@@ -51,6 +53,8 @@ const GATHER_MS_MAX = 4;
 /** … or than this, while so many do in every turn: then the thread is busy with callers, and commits take it from them. */
 const CROWD_MS_MAX = 16;
 const CROWD_BATCHES = 4;
+/** To make an error and have it caught takes as long as a caller who writes so much. */
+const REFUSAL = { bytes: 512 };
 
 /** Commits batches in order of arrival. */
 export class Committer {
@@ -203,13 +207,15 @@ export class Committer {
 
   /**
    * Takes those out of a group whose conditions do not hold after the commits before it: at its swap, each would have the others make their files again.
-   * It does not wait for those commits if all conditions hold without them.
+   * It does not wait for those commits if all conditions hold without them, unless they are about to break one of several.
    */
   async #dropBroken(group: Pending[]): Promise<void> {
     const { keeper } = this.#context;
-    const isBehind = this.#underway.size > 0;
+    const ahead = [...this.#underway];
+    const isHopeful =
+      ahead.length > 0 && (group.length === 1 || !ahead.some((other) => contends(group, other)));
     this.#underway.add(group);
-    if (isBehind && (await allHold(group, keeper.view, this.#clock.now()))) return;
+    if (isHopeful && (await allHold(group, keeper.view, this.#clock.now()))) return;
     await this.#committing;
     await askConditions(group, keeper.view, this.#clock.now());
     this.#queue.release(group.filter((pending) => !isWanted(pending)));
@@ -226,7 +232,7 @@ export class Committer {
     if (group.length === 0) return undefined;
     this.#underway.add(group);
     try {
-      const files = await this.#uploader.encode(group);
+      const files = await this.#uploader.encode(splitRivals(group).entrants);
       this.#queue.release(group);
       return files;
     } catch (error) {
@@ -250,49 +256,54 @@ export class Committer {
     const { keeper, metrics } = this.#context;
     const token = mintToken(this.#random);
     let uploads: readonly Upload[] = [];
-    let left = group;
+    const { entrants, reserves } = splitRivals(group);
     let races = 0;
+    let isCommitted = false;
     let catchUp: CatchUp | undefined;
     const attempt = async (lost: number): Promise<undefined | typeof LOST> => {
       races = lost;
       if (lost > RACES_AT_ONCE) catchUp ??= new CatchUp();
       for (; ; await keeper.refresh()) {
-        left = stillWanted(group);
-        for (const pending of left) pending.isSent = true;
-        if (left.length < group.length) return undefined;
-        uploads = await this.#uploader.fit(group, uploads, keeper.view);
-        const result = await this.#swapper.tryCommit(group, uploads, token, catchUp);
+        if (stillWanted(entrants).length < entrants.length) return undefined;
+        for (const pending of entrants) pending.isSent = true;
+        uploads = await this.#uploader.fit(entrants, uploads, keeper.view);
+        const result = await this.#swapper.tryCommit(entrants, uploads, token, catchUp);
         if (result === 'behind') continue;
         if (result === undefined) {
           // Nothing is on its way: who has given up meanwhile, or does before the next attempt, is told at once.
-          for (const pending of group) pending.isSent = false;
-          left = stillWanted(group);
-          return left.length === 0 || group.some(({ isRefused }) => isRefused) ? undefined : LOST;
+          for (const pending of entrants) pending.isSent = false;
+          const isOver = stillWanted(entrants).length === 0 || entrants.some(({ isRefused }) => isRefused);
+          return isOver ? undefined : LOST;
         }
         for (const { batch } of group) batch.done();
         // At once: a change that has starved goes on to say that it does no more, and must not be abandoned meanwhile.
         this.#underway.delete(group);
-        this.#answers.give(group, result);
-        noteCommit(metrics, { beganMs, batches: group.length, uploads, races });
+        isCommitted = true;
+        this.#answers.give([...entrants, ...reserves.map(beaten)], result);
+        noteCommit(metrics, { beganMs, batches: entrants.length, uploads, races });
         return undefined;
       }
     };
     try {
       uploads = await uploaded;
-      const shards = (): Set<number> => shardsOf(group, uploads, keeper.view);
+      const shards = (): Set<number> => shardsOf(entrants, uploads, keeper.view);
       await keeper.races.run({ name: 'the commit', shards, attempt });
-      if (left.length > 0 && left.length < group.length) await this.#commitRest(left, beganMs);
     } catch (error) {
-      for (const pending of group) pending.reject(error);
-      noteCommit(metrics, { beganMs, batches: group.length, uploads: [], races, error });
-    } finally {
-      this.#underway.delete(group);
+      for (const pending of entrants) pending.refuse(error);
+      noteCommit(metrics, { beganMs, batches: entrants.length, uploads: [], races, error });
     }
+    if (!isCommitted && !this.#abandoned.signal.aborted) {
+      // They are likely to fail where their rival has, and each would have the others make their files again.
+      if (reserves.length > 0) await askConditions(reserves.filter(isWanted), keeper.view, this.#clock.now());
+      const rest = stillWanted(group);
+      if (rest.length > 0) await this.#commitRest(rest, beganMs);
+    }
+    this.#underway.delete(group);
   }
 
-  /** Commits what aborts and conditions have left of a group; never rejects. Rows may meet now that did not before: if they are refused, in halves. */
+  /** Commits what aborts, conditions and failures have left of a group; never rejects. Rows may meet now that did not before: if they are refused, in halves. */
   async #commitRest(rest: readonly Pending[], beganMs: number): Promise<void> {
-    const encoded = this.#uploader.encode(rest);
+    const encoded = this.#uploader.encode(splitRivals(rest).entrants);
     const isRefused = await encoded.then(
       () => false,
       () => true, // The commit of a batch that is alone has the error.
@@ -305,4 +316,10 @@ export class Committer {
     const uploaded = encoded.then((files) => this.#uploader.upload(files));
     await this.#commit(rest, uploaded, beganMs);
   }
+}
+
+/** Returns who waits for a batch whose rival is committed. */
+function beaten({ batch, reject }: Pending): Caller {
+  const first = batch.expectations[0] as Expectation;
+  return { batch: REFUSAL, resolve: ({ timestamp }) => reject(conflictOf(first, timestamp)) };
 }

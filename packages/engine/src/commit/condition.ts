@@ -16,6 +16,7 @@ import { mayExpire } from '../read/time-of-read.ts';
 import type { StoreView } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { Pending } from './pending.ts';
+import { hashOfCondition } from './rivals.ts';
 
 /** Of a batch with so many conditions at most, they are read early. */
 const EARLY_MAX = 64;
@@ -49,11 +50,14 @@ export function conditionOf(
     }
     // If the condition holds by now, the swap on top of `view` is lost, and the condition is asked again.
     const broken = await findBroken(expectations, reader, await refreshed(), signal);
-    if (broken === undefined) return;
-    const { family, expected, found } = broken;
-    const facts = `family=${family} found=${found ?? 'absent'} expected=${expected ?? 'absent'}`;
-    throw new ClorthoError('CLORTHO_CONFLICT', `the condition of a put does not hold: ${facts}`);
+    if (broken !== undefined) throw conflictOf(broken.expectation, broken.found);
   };
+}
+
+/** Returns the error of a condition whose key has the version `found`. */
+export function conflictOf({ family, version }: Expectation, found: number | undefined): ClorthoError {
+  const facts = `family=${family.record.name} found=${found ?? 'absent'} expected=${version ?? 'absent'}`;
+  return new ClorthoError('CLORTHO_CONFLICT', `the condition of a put does not hold: ${facts}`);
 }
 
 /** Tells whether a group has conditions of batches that need not be alone. */
@@ -69,10 +73,7 @@ export function conditionOfGroup(group: readonly Pending[]): Condition | undefin
 
 /** Asks the conditions of a group side by side; what one throws refuses its batch alone. Never rejects. */
 export function askConditions(group: readonly Pending[], view: StoreView, timestamp: number): Promise<void> {
-  return askEach(group, view, timestamp, (pending, error) => {
-    pending.isRefused = true;
-    pending.reject(error);
-  });
+  return askEach(group, view, timestamp, (pending, error) => pending.refuse(error));
 }
 
 /** Tells whether all conditions of a group hold on `view`, and refuses nobody: a commit that is under way may yet make them. Never rejects. */
@@ -84,6 +85,14 @@ export async function allHold(
   let broken = 0;
   await askEach(group, view, timestamp, () => void (broken += 1));
   return broken === 0;
+}
+
+/** Tells whether a group is likely to have a condition on a key that another, of batches that share their conditions, has one on. */
+export function contends(group: readonly Pending[], other: readonly Pending[]): boolean {
+  if (!sharesConditions(other)) return false;
+  const hashesOf = (batches: readonly Pending[]): Set<number> =>
+    new Set(batches.flatMap(({ batch }) => batch.expectations.map(hashOfCondition)));
+  return !hashesOf(group).isDisjointFrom(hashesOf(other));
 }
 
 /** Begins to load what the condition of a batch will read, which has to wait for others: else each would make its requests in its turn. */
@@ -116,8 +125,7 @@ function askEach(
 }
 
 interface Broken {
-  readonly family: string;
-  readonly expected: number | undefined;
+  readonly expectation: Expectation;
   readonly found: number | undefined;
 }
 
@@ -142,7 +150,7 @@ async function findBroken(
         signal,
       );
       const at = own.findIndex(({ version }, place) => version !== found[place]);
-      if (at >= 0) broken ??= { family: family.record.name, expected: own[at]?.version, found: found[at] };
+      if (at >= 0) broken ??= { expectation: own[at] as Expectation, found: found[at] };
     });
   }
   return broken;

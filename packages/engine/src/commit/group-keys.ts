@@ -1,17 +1,18 @@
 /**
- * Which batches may share a commit with conditions: those that have no key in common with a batch that has any.
+ * Which batches may share a commit with conditions: those that have no key in common with a batch that has any, but with their rivals (`rivals.ts`).
  *
  *     put a │ put b if absent │ put a │ put c if absent ┊ put b     ends here: its caller takes the timestamp for the version of b
  *     put a │ put b if absent ┊ put a if absent                     and here: the condition would not see the first put
+ *     put a if absent │ put b │ put a if absent                     goes on: only one of them can be committed
  *
  * Invariants:
- * - A condition of a group comes to the same before the group as it would right before its own batch.
+ * - A condition of a group comes to the same before the group as it would right before its own batch, unless a rival comes first.
  * - No other batch writes a key of a batch with conditions at its timestamp.
  * - Keys are looked at only once a condition has come, and no more than take a millisecond or two. They are told apart by their hashes: two that
  *   seem one end a group early.
  */
-import { type Hash64, hashBytes } from '@clortho/base';
-import type { ParsedBatch } from '../input/batch.ts';
+import type { Expectation, ParsedBatch } from '../input/batch.ts';
+import { areRivals, hashOfCondition, hashOfKey } from './rivals.ts';
 
 /** A batch of more operations pays for a commit of its own, whose upload goes on beside those of the next ones. */
 const BATCH_OPERATIONS_MAX = 256;
@@ -26,23 +27,28 @@ export function isTooLargeToShare(batch: ParsedBatch): boolean {
 export class GroupKeys {
   readonly #batches: ParsedBatch[] = [];
   #operations = 0;
-  /** By hash, whether the key is of a batch with conditions; there from the first of those on. */
-  #isGuarded: Map<number, boolean> | undefined;
+  /** By hash, whose a key is: of a batch with conditions and its rivals, or of all plain ones (`null`). There from the first condition on. */
+  #owners: Map<number, ParsedBatch | null> | undefined;
 
   /** Adds the next batch, if it may join those before, and tells whether it has. The first always does. After a no, no other is asked about. */
   admits(batch: ParsedBatch): boolean {
     const guards = batch.expectations.length > 0;
     this.#operations += batch.operations;
-    if (!guards && this.#isGuarded === undefined) return this.#batches.push(batch) > 0;
+    if (!guards && this.#owners === undefined) return this.#batches.push(batch) > 0;
     if (this.#operations > GROUP_OPERATIONS_MAX || hasRanges(batch)) return false;
-    if (this.#isGuarded === undefined && this.#batches.some(hasRanges)) return false;
-    const isGuarded = (this.#isGuarded ??= new Map(
-      this.#batches.flatMap(hashesOf).map((hash) => [hash, false]),
-    ));
+    if (this.#owners === undefined && this.#batches.some(hasRanges)) return false;
+    const owners = (this.#owners ??= new Map(this.#batches.flatMap(hashesOf).map((hash) => [hash, null])));
+    const owner = guards ? this.#firstRivalOf(batch) : null;
     const hashes = hashesOf(batch);
-    if (hashes.some((hash) => (guards ? isGuarded.has(hash) : isGuarded.get(hash)))) return false;
-    for (const hash of hashes) isGuarded.set(hash, guards);
+    if (hashes.some((hash) => owners.has(hash) && owners.get(hash) !== owner)) return false;
+    for (const hash of hashes) owners.set(hash, owner);
     return true;
+  }
+
+  /** The batch itself if it has no rival yet. */
+  #firstRivalOf(batch: ParsedBatch): ParsedBatch {
+    const owner = this.#owners?.get(hashOfCondition(batch.expectations[0] as Expectation));
+    return owner && areRivals(owner, batch) ? owner : batch;
   }
 }
 
@@ -52,11 +58,8 @@ function hasRanges({ families }: ParsedBatch): boolean {
 
 function hashesOf({ families }: ParsedBatch): number[] {
   const hashes: number[] = [];
-  const hash: Hash64 = { low: 0, high: 0 };
   for (const { family, bytes, offsets, count } of families)
-    for (let at = 0; at < count; at += 1) {
-      hashBytes(bytes, offsets[2 * at] as number, offsets[2 * at + 1] as number, hash);
-      hashes.push((hash.low + family.record.number) | 0);
-    }
+    for (let at = 0; at < count; at += 1)
+      hashes.push(hashOfKey(family, bytes, offsets[2 * at] as number, offsets[2 * at + 1] as number));
   return hashes;
 }

@@ -37,7 +37,7 @@ export class Pending implements CommitRequest {
   isLetThrough = false;
   /** Once it is part of what is sent, only the outcome can tell its caller. */
   isSent = false;
-  /** Its caller was told that its condition does not hold, or could not be read. */
+  /** Its caller was told that it has failed. */
   isRefused = false;
 
   /** `resolve` and `reject` tell its caller. */
@@ -53,6 +53,12 @@ export class Pending implements CommitRequest {
       (request.condition !== undefined && isTooLargeToShare(request.batch));
     this.resolve = resolve;
     this.reject = reject;
+  }
+
+  /** Tells its caller, and takes it out of its group. */
+  refuse(error: unknown): void {
+    this.isRefused = true;
+    this.reject(error);
   }
 }
 

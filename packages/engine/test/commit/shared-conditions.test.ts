@@ -1,105 +1,13 @@
-/** Batches with conditions share commits with others, and come to what they would one after the other. */
+/** Batches with conditions share commits with others. */
 import { ClorthoError, systemClock } from '@clortho/base';
 import { virtualClock } from '@clortho/testkit';
-import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type OpenOptions, type Operation, open, type Store } from '../../src/index.ts';
+import type { Store } from '../../src/index.ts';
 import { codeOf, rowsOf } from '../support/answers.ts';
-import { hookedObjects, hookedRegisters, newBackends, newGate } from '../support/backends.ts';
+import { newGate } from '../support/backends.ts';
+import { newScene, take } from '../support/condition-scene.ts';
 
-const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 const CONFLICT = 'CLORTHO_CONFLICT';
-const quiet: OpenOptions = { compaction: 'manual', refreshMs: 1e9, tuning: { threads: 0, headFileBytes: 0 } };
-
-const anyKey = fc.constantFrom(...KEYS);
-const anyOperation = fc.oneof(
-  { weight: 4, arbitrary: fc.record({ type: fc.constant('put'), key: anyKey, ifAbsent: fc.constant(true) }) },
-  { weight: 3, arbitrary: fc.record({ type: fc.constant('put'), key: anyKey }) },
-  { weight: 3, arbitrary: fc.record({ type: fc.constant('del'), key: anyKey }) },
-  { weight: 1, arbitrary: anyKey.map((start) => ({ type: 'deleteRange' as const, start, end: 'x' })) },
-);
-
-function keysOf(batch: readonly Operation[]): string[] {
-  return batch.flatMap((one) =>
-    one.type === 'deleteRange' ? KEYS.filter((key) => key >= String(one.start)) : [one.key as string],
-  );
-}
-
-function guardedOf(batch: readonly Operation[]): string[] {
-  return batch.flatMap((one) => (one.type === 'put' && one.ifAbsent === true ? [one.key as string] : []));
-}
-
-/** Applies a batch to rows, and tells whether its conditions have let it. */
-function applied(rows: Map<string, string>, batch: readonly Operation[]): boolean {
-  if (guardedOf(batch).some((key) => rows.has(key))) return false;
-  for (const one of batch)
-    for (const key of keysOf([one]))
-      if (one.type === 'put') rows.set(key, one.value as string);
-      else rows.delete(key);
-  return true;
-}
-
-it('a burst of batches comes to what they do in their order, and a condition has its keys alone at its timestamp', async () => {
-  const bursts = fc.array(fc.array(anyOperation, { minLength: 1, maxLength: 2 }), {
-    maxLength: 30,
-    size: 'max',
-  });
-  await fc.assert(
-    fc.property(bursts, async (drawn) => {
-      const batches = drawn.map((batch, at) =>
-        batch.map((one) => (one.type === 'put' ? { ...one, value: `${at}` } : one) as Operation),
-      );
-      await using store = await open('memory:', { ...quiet, shards: ['d'] });
-      const outcomes = await Promise.allSettled(batches.map((batch) => store.write(batch)));
-      const rows = new Map<string, string>();
-      const times = outcomes.map((outcome) => (outcome.status === 'fulfilled' ? outcome.value.timestamp : 0));
-      expect(times.map((time) => time > 0)).toEqual(batches.map((batch) => applied(rows, batch)));
-      expect(await rowsOf(store.scan())).toEqual([...rows].map(([key, value]) => `${key}=${value}`).sort());
-      for (const [at, batch] of batches.entries()) {
-        if (guardedOf(batch).length === 0 || times[at] === 0) continue;
-        const beside = batches
-          .filter((_, other) => other !== at && times[other] === times[at])
-          .flatMap(keysOf);
-        expect(beside.filter((key) => keysOf(batch).includes(key))).toEqual([]);
-      }
-      await systemClock.sleep(0); // Who is refused is told before the group gives up its room.
-      expect((await store.stats()).queued).toEqual({ batches: 0, bytes: 0 });
-    }),
-    { numRuns: 300 },
-  );
-});
-
-async function newScene(own: OpenOptions = {}) {
-  const backends = newBackends();
-  const other = await open('memory:', { ...quiet, ...backends, ...own });
-  await other.put('taken', 'before');
-  const far = {
-    puts: 0,
-    gets: 0,
-    swaps: 0,
-    onPut: (): unknown => undefined,
-    onGet: (): unknown => undefined,
-  };
-  const objects = hookedObjects(backends.objects, (call) => {
-    if (call === 'put') far.puts += 1;
-    if (call === 'get') far.gets += 1;
-    return call === 'put' ? far.onPut() : far.onGet();
-  });
-  const registers = hookedRegisters(backends.registers, (call, _, when) => {
-    if (call === 'swap' && when === 'before') far.swaps += 1;
-  });
-  const store = await open('memory:', { ...quiet, objects, registers, ...own });
-  onTestFinished(() =>
-    store
-      .close()
-      .catch(() => undefined)
-      .then(() => other.close()),
-  );
-  return { store, other, far };
-}
-
-const take = (store: Store, key: string, signal?: AbortSignal): Promise<string> =>
-  codeOf(() => store.put(key, 'mine', { ifAbsent: true, signal }));
 
 describe('conditions on different keys', () => {
   it('share one object and one swap with plain writes, whether or not some fail', async () => {

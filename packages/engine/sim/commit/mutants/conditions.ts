@@ -18,6 +18,13 @@ export const CONDITION_MUTANTS: readonly Mutant[] = [
     'if (hashes.some(',
     'if (false && hashes.some(',
   ),
+  mutant('rivals are both committed', 'engine/dist/commit/rivals.js', '.size > size', '.size >= size'),
+  mutant(
+    'a batch is told of the commit of its rival as its own',
+    'engine/dist/commit/committer.js',
+    'reserves.map(beaten)',
+    'reserves',
+  ),
   mutant(
     'conditions that share a commit are asked before its upload only',
     CONDITION,

@@ -1,0 +1,61 @@
+/**
+ * Batches of which one at most can be committed: each puts the key of its first condition, and that is the same. An event that was delivered twice
+ * comes as two rivals, and so do callers who have read the same row.
+ *
+ *     group      a if absent │ b if absent │ a if absent │ a if absent
+ *     files      a             b                                          if the first does not get there, the next one takes its place
+ *
+ * Invariants:
+ * - Once one is committed, the key has a version that none of the others can have been told of: they fail without a read.
+ * - In a group, first conditions with the same hash are those of rivals: `group-keys.ts` admits no others.
+ */
+import { equalBytes, equalSlices, type Hash64, hashBytes } from '@clortho/base';
+import { PUT } from '@clortho/sst';
+import type { Family } from '../catalog/family.ts';
+import type { Expectation, ParsedBatch } from '../input/batch.ts';
+import type { FamilyOperations } from '../input/family-operations.ts';
+
+const hash: Hash64 = { low: 0, high: 0 };
+
+/** Tells whether two batches with conditions, and without range deletes, are rivals. */
+export function areRivals(one: ParsedBatch, other: ParsedBatch): boolean {
+  const first = one.expectations[0] as Expectation;
+  const { family, key } = other.expectations[0] as Expectation;
+  return family === first.family && equalBytes(key, first.key) && leaves(one, first) && leaves(other, first);
+}
+
+/** Splits a group into the batches that go into its files, and those that come after a rival. */
+export function splitRivals<Member extends { readonly batch: ParsedBatch }>(
+  group: readonly Member[],
+): { readonly entrants: readonly Member[]; readonly reserves: readonly Member[] } {
+  if (group.every(({ batch }) => batch.expectations.length === 0)) return { entrants: group, reserves: [] };
+  const taken = new Set<number>();
+  const { entrants = [], reserves = [] } = Object.groupBy(group, ({ batch }) => {
+    const [first] = batch.expectations;
+    if (first === undefined) return 'entrants';
+    const { size } = taken;
+    return taken.add(hashOfCondition(first)).size > size ? 'entrants' : 'reserves';
+  });
+  return { entrants, reserves };
+}
+
+/** Returns what tells the key `bytes[start, end)` of a family from most others. */
+export function hashOfKey(family: Family, bytes: Uint8Array, start: number, end: number): number {
+  hashBytes(bytes, start, end, hash);
+  return (hash.low + family.record.number) | 0;
+}
+
+/** The same of the key of a condition. */
+export function hashOfCondition({ family, key }: Expectation): number {
+  return hashOfKey(family, key, 0, key.length);
+}
+
+/** Tells whether a key that a batch puts is sure to have a row right after it. A filter may take that away at once. */
+function leaves({ families }: ParsedBatch, { family, key }: Expectation): boolean {
+  if (family.record.filter !== undefined) return false;
+  const { bytes, offsets, kinds, count } = families.find((own) => own.family === family) as FamilyOperations;
+  let at = count - 1;
+  while (!equalSlices(bytes, offsets[2 * at] as number, offsets[2 * at + 1] as number, key, 0, key.length))
+    at -= 1;
+  return kinds[at] === PUT;
+}
