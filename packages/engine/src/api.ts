@@ -21,7 +21,7 @@ export interface PutCondition {
   /** The key has no value. */
   readonly ifAbsent?: boolean | undefined;
   /**
-   * The key's visible version has this timestamp. Take it from a scan, a transaction or a write with a condition: plain writes that
+   * The key's visible version has this timestamp. Take it from a scan, a transaction or a write with a condition that has put the key: plain writes that
    * are made together may have one timestamp, of which the last one on a key is visible.
    */
   readonly ifVersion?: number | undefined;

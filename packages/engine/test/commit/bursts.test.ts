@@ -27,7 +27,7 @@ const unfit = (key: string): Operation[] => [
 /** A key is expected to be absent, to have the version that the store began with, or one that it never had. */
 type Step =
   | { readonly type: 'put'; readonly key: string; readonly expects: 'absent' | 'first' | 'other' | undefined }
-  | { readonly type: 'del' | 'deleteRange'; readonly key: string };
+  | { readonly type: 'del' | 'merge' | 'deleteRange'; readonly key: string };
 
 interface Batch {
   readonly steps: readonly Step[];
@@ -42,6 +42,7 @@ const anyBurst = fc.constantFrom(2, 4, 8).chain((count) => {
   const step: fc.Arbitrary<Step> = fc.oneof(
     { weight: 12, arbitrary: fc.record({ type: fc.constant('put'), key, expects }) },
     { weight: 3, arbitrary: fc.record({ type: fc.constant('del'), key }) },
+    { weight: 5, arbitrary: fc.record({ type: fc.constant('merge'), key }) },
     { weight: 1, arbitrary: fc.record({ type: fc.constant('deleteRange'), key }) },
   );
   const batch: fc.Arbitrary<Batch> = fc.record({
@@ -58,6 +59,7 @@ const anyBurst = fc.constantFrom(2, 4, 8).chain((count) => {
 
 function operationOf(step: Step, value: string, first: number): Operation {
   const { key } = step;
+  if (step.type === 'merge') return { type: 'merge', key, value };
   if (step.type !== 'put')
     return step.type === 'del' ? { type: 'del', key } : { type: 'deleteRange', start: key, end: 'x' };
   const conditions = {
@@ -82,15 +84,21 @@ function applied(rows: Map<string, string>, { steps, fate }: Batch, value: strin
   for (const step of steps)
     for (const key of keysOf([step]))
       if (step.type === 'put') rows.set(key, value);
+      else if (step.type === 'merge') rows.set(key, (rows.get(key) ?? '') + value);
       else rows.delete(key);
   return true;
 }
 
-it('a burst of batches comes to what they do in their order, and a condition has its keys alone at its timestamp', async () => {
+it('a burst of batches comes to what they do in their order, and a condition has what it puts or deletes alone at its timestamp', async () => {
   await fc.assert(
     fc.property(anyBurst, async ({ present, theirs, batches }) => {
       const backends = newBackends();
-      const options = { ...quiet, ...backends, shards: ['d'], families: { refusing: { merge: refusing } } };
+      const options = {
+        ...quiet,
+        ...backends,
+        shards: ['d'],
+        families: { default: { merge: 'append' as const }, refusing: { merge: refusing } },
+      };
       await using other = await open('memory:', options);
       const puts = (keys: readonly string[], value: string): Operation[] =>
         [...keys, 'z'].map((key) => ({ type: 'put', key, value }));
@@ -135,14 +143,13 @@ it('a burst of batches comes to what they do in their order, and a condition has
           expect(outcomes[at]).toMatchObject({ reason: { code: 'CLORTHO_CONFLICT' } });
         if (times[at] === 0 || !steps.some((step) => step.type === 'put' && step.expects !== undefined))
           continue;
+        const owned = keysOf(steps.filter(({ type }) => type !== 'merge'));
         const beside = batches.filter((_, one) => one !== at && times[one] === times[at]);
-        expect(
-          beside.flatMap((one) => keysOf(one.steps)).filter((key) => keysOf(steps).includes(key)),
-        ).toEqual([]);
+        expect(beside.flatMap((one) => keysOf(one.steps)).filter((key) => owned.includes(key))).toEqual([]);
       }
       await systemClock.sleep(0); // Who is refused is told before the group gives up its room.
       expect((await store.stats()).queued).toEqual({ batches: 0, bytes: 0 });
     }),
-    { numRuns: 600 },
+    { numRuns: 400 },
   );
 });

@@ -19,6 +19,20 @@ describe('conditions on different keys', () => {
     expect(far).toMatchObject({ puts: 1, swaps: 1 });
   });
 
+  it('share them also where they merge into one key, in their order', async () => {
+    const { store, far } = await newScene({ families: { list: { merge: 'append' } } });
+    const note = (event: string): Promise<string> =>
+      codeOf(() =>
+        store.write([
+          { type: 'put', key: event, value: '', ifAbsent: true },
+          { type: 'merge', key: 'events', value: event, family: 'list' },
+        ]),
+      );
+    await Promise.all(['b', 'a', 'taken', 'b', 'c'].map(note));
+    expect(far).toMatchObject({ puts: 2, swaps: 1 });
+    expect(await rowsOf(store.scan({ family: 'list' }))).toEqual(['events=bac']);
+  });
+
   it('upload nothing if they fail, and are read once if they hold', async () => {
     const { store, far } = await newScene({ cacheBytes: 0, tableBytes: 0 });
     expect(await take(store, 'taken')).toBe(CONFLICT);

@@ -15,8 +15,8 @@ export const CONDITION_MUTANTS: readonly Mutant[] = [
   mutant(
     'a condition shares its commit with a write of its key',
     'engine/dist/commit/group-keys.js',
-    'if (hashes.some(',
-    'if (false && hashes.some(',
+    'if (owned.some(',
+    'if (false && owned.some(',
   ),
   mutant('rivals are both committed', 'engine/dist/commit/rivals.js', '.size > size', '.size >= size'),
   mutant(
