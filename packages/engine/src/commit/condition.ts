@@ -39,13 +39,16 @@ export function conditionOf(
   if (expectations.length === 0) return undefined;
   // One refresh serves all that wait.
   const refreshed = keeper.refreshLater();
-  const isLasting = !expectations.some(({ family }) => mayExpire(family));
+  // Time takes rows away, and brings none.
+  const isLasting = expectations.every(({ family, version }) => version === undefined || !mayExpire(family));
   let heldOn: StoreView | undefined;
+  let heldAt = 0;
   return async (view, timestamp) => {
-    if (view === heldOn) return;
+    if (view === heldOn && timestamp >= heldAt) return;
     const reader = readerAt(timestamp);
     if ((await findBroken(expectations, reader, view, signal)) === undefined) {
       if (isLasting) heldOn = view;
+      heldAt = timestamp;
       return;
     }
     // If the condition holds by now, the swap on top of `view` is lost, and the condition is asked again.
@@ -135,6 +138,12 @@ async function findBroken(
   view: StoreView,
   signal: AbortSignal | undefined,
 ): Promise<Broken | undefined> {
+  // Most have one, which would take far less than the work of grouping it.
+  if (expectations.length === 1) {
+    const expectation = expectations[0] as Expectation;
+    const found = await reader.versionIn(view, expectation.family, expectation.key, signal);
+    return found === expectation.version ? undefined : { expectation, found };
+  }
   let broken: Broken | undefined;
   for (let first = 0; first < expectations.length && broken === undefined; first += KEYS_AT_ONCE) {
     const some = expectations.slice(first, first + KEYS_AT_ONCE);

@@ -1,6 +1,7 @@
 /** Batches whose first condition is on one key share a commit, which has one of them. */
 import { ClorthoError, systemClock } from '@clortho/base';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import type { WriteResult } from '../../src/index.ts';
 import { codeOf, messageOf, rowsOf } from '../support/answers.ts';
 import { newGate } from '../support/backends.ts';
 import { newScene, take } from '../support/condition-scene.ts';
@@ -21,6 +22,21 @@ describe('rivals', () => {
     expect(codes).toEqual(['none', CONFLICT, 'none', CONFLICT, 'none', CONFLICT]);
     expect(far).toMatchObject({ puts: 1, swaps: 1 });
     expect(await rowsOf(store.scan({ prefix: 'log/' }))).toEqual(['log/0=', 'log/2=', 'log/4=']);
+  });
+
+  it('leave a key to the one that puts it, also if another only merges into it', async () => {
+    const { store } = await newScene({ families: { list: { merge: 'append' } } });
+    const write = (type: 'put' | 'merge'): Promise<WriteResult> =>
+      store.write([
+        { type: 'put', key: 'k', value: '', ifAbsent: true },
+        { type, key: 'n', value: type, family: 'list' },
+      ]);
+    const [first, , plain] = await Promise.all([
+      write('put'),
+      codeOf(() => write('merge')),
+      store.put('n', '', { family: 'list' }),
+    ]);
+    expect(plain.timestamp).toBeGreaterThan(first.timestamp);
   });
 
   it('are told the version of the one that was committed, once it can be read', async () => {

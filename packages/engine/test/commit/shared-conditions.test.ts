@@ -82,6 +82,16 @@ describe('conditions on different keys', () => {
     expect(await Promise.all([renewal, take(store, 'a')])).toEqual([CONFLICT, 'none']);
   });
 
+  it('fail where their key is absent only after the time of their commit: the clock was set back', async () => {
+    let aheadMicros = 0;
+    const clock = { ...systemClock, now: () => systemClock.now() + aheadMicros };
+    const { store, far } = await newScene({ clock, families: { short: { ttlMs: 60_000 } } });
+    await store.put('k', 'v', { family: 'short' });
+    aheadMicros = 61e6;
+    far.onPut = () => void (aheadMicros = 0);
+    expect(await codeOf(() => store.put('k', 'w', { family: 'short', ifAbsent: true }))).toBe(CONFLICT);
+  });
+
   it('fail alone where their key cannot be read, or they are given up meanwhile', async () => {
     const { store, far } = await newScene();
     far.onGet = () => Promise.reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'refused'));
