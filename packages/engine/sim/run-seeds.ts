@@ -16,6 +16,7 @@ import type { Mutant } from './commit/mutants/mutant.ts';
 import { mutatedCopy } from './commit/mutated-copy.ts';
 
 const SHOWN_MAX = 5;
+const PROGRESS_MS = 30_000;
 const COMPILED = import.meta.dirname;
 
 /** Runs a seed and returns what was wrong first, if anything was. */
@@ -58,7 +59,12 @@ interface Totals {
 async function runAll(run: Run, first: number, runs: number): Promise<Totals> {
   const began = performance.now();
   let failed = 0;
+  let toldMs = began;
   for (let seed = first; seed < first + runs; seed += 1) {
+    if (performance.now() - toldMs > PROGRESS_MS) {
+      toldMs = performance.now();
+      say(`${seed - first} of ${runs} runs, ${failed} failed`);
+    }
     const problem = await run(seed);
     if (problem === undefined) continue;
     failed += 1;
