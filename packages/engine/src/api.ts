@@ -51,7 +51,7 @@ export type Operation =
 
 /** Options of every call. */
 export interface CallOptions {
-  /** Aborts the call with `CLORTHO_ABORTED`; a write, a split or a truncation only until it is sent. */
+  /** Aborts the call with `CLORTHO_ABORTED`; a write, a split or a truncation only until it is sent, a write not during a third upload. */
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -89,7 +89,7 @@ export class Store {
 
   /**
    * Commits a batch atomically, over all families and shards that it touches, and returns when it is durable. Batches that
-   * wait at the same time share a commit, unless they name their timestamp, or one of two on the same key has a condition.
+   * wait at the same time share a commit, unless they name their timestamp, or one with a condition puts or deletes a key that another one writes.
    *
    * @throws {ClorthoError} `CLORTHO_INVALID` if the batch is malformed; `CLORTHO_CONFLICT` if a condition does not hold
    *   or a named timestamp is not above what was committed or read; `CLORTHO_OUTCOME_UNKNOWN` if it may or may not have been committed;

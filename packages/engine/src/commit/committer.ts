@@ -17,15 +17,14 @@
 import { type Clock, ClorthoError, Pace, type Random, Rounds, shared } from '@clortho/base';
 import { mintToken } from '@clortho/manifest';
 import type { WriteResult } from '../api.ts';
-import type { Expectation } from '../input/batch.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { noteCommit } from '../metrics/observed-write.ts';
 import { LOST, RACES_AT_ONCE } from '../view/races.ts';
-import { Answers, type Caller } from './answers.ts';
+import { Answers } from './answers.ts';
 import { type BackPressure, COMMITS_AHEAD_MAX } from './back-pressure.ts';
 import { CatchUp } from './catch-up.ts';
 import { CommitQueue } from './commit-queue.ts';
-import { allHold, askConditions, conflictOf, contends, sharesConditions } from './condition.ts';
+import { allHold, askConditions, contends, sharesConditions } from './condition.ts';
 import type { EncodedRows } from './encode-rows.ts';
 import {
   type CommitRequest,
@@ -35,6 +34,7 @@ import {
   type Pending,
   stillWanted,
 } from './pending.ts';
+import { beaten, failReserves } from './reserves.ts';
 import { splitRivals } from './rivals.ts';
 import { Swapper, type SwapperContext, shardsOf } from './swapper.ts';
 import { type Upload, Uploader, type UploaderContext } from './uploader.ts';
@@ -53,8 +53,8 @@ const GATHER_MS_MAX = 4;
 /** … or than this, while so many do in every turn: then the thread is busy with callers, and commits take it from them. */
 const CROWD_MS_MAX = 16;
 const CROWD_BATCHES = 4;
-/** To make an error and have it caught takes as long as a caller who writes so much. */
-const REFUSAL = { bytes: 512 };
+/** After so many uploads of a group in vain, signals wait for the next one: in a backlog of callers with deadlines, one would give up during each. */
+const VAIN_UPLOADS_MAX = 2;
 
 /** Commits batches in order of arrival. */
 export class Committer {
@@ -252,6 +252,7 @@ export class Committer {
     group: readonly Pending[],
     uploaded: Promise<readonly Upload[]>,
     beganMs: number,
+    vainUploads = 0,
   ): Promise<void> {
     const { keeper, metrics } = this.#context;
     const token = mintToken(this.#random);
@@ -271,7 +272,7 @@ export class Committer {
         if (result === 'behind') continue;
         if (result === undefined) {
           // Nothing is on its way: who has given up meanwhile, or does before the next attempt, is told at once.
-          for (const pending of entrants) pending.isSent = false;
+          for (const pending of entrants) pending.isSent = pending.isBound = false;
           const isOver = stillWanted(entrants).length === 0 || entrants.some(({ isRefused }) => isRefused);
           return isOver ? undefined : LOST;
         }
@@ -290,36 +291,36 @@ export class Committer {
       await keeper.races.run({ name: 'the commit', shards, attempt });
     } catch (error) {
       for (const pending of entrants) pending.refuse(error);
+      failReserves(reserves, error);
       noteCommit(metrics, { beganMs, batches: entrants.length, uploads: [], races, error });
     }
     if (!isCommitted && !this.#abandoned.signal.aborted) {
       // They are likely to fail where their rival has, and each would have the others make their files again.
-      if (reserves.length > 0) await askConditions(reserves.filter(isWanted), keeper.view, this.#clock.now());
-      const rest = stillWanted(group);
-      if (rest.length > 0) await this.#commitRest(rest, beganMs);
+      await askConditions(reserves.filter(isWanted), keeper.view, this.#clock.now());
+      await this.#commitRest(group, beganMs, vainUploads + 1);
     }
     this.#underway.delete(group);
   }
 
-  /** Commits what aborts, conditions and failures have left of a group; never rejects. Rows may meet now that did not before: if they are refused, in halves. */
-  async #commitRest(rest: readonly Pending[], beganMs: number): Promise<void> {
-    const encoded = this.#uploader.encode(splitRivals(rest).entrants);
+  /** Commits what aborts and conditions have left of a group; never rejects. Rows may meet now that did not before: if they are refused, in halves. */
+  async #commitRest(group: readonly Pending[], beganMs: number, vainUploads: number): Promise<void> {
+    if (group.some(isWanted) && this.#pace.isDue()) await this.#pace.pause();
+    const rest = stillWanted(group);
+    if (rest.length === 0) return;
+    const { entrants } = splitRivals(rest);
+    if (vainUploads >= VAIN_UPLOADS_MAX)
+      for (const pending of entrants) pending.isSent = pending.isBound = true;
+    const encoded = this.#uploader.encode(entrants);
     const isRefused = await encoded.then(
       () => false,
       () => true, // The commit of a batch that is alone has the error.
     );
     if (isRefused && rest.length > 1 && !this.#abandoned.signal.aborted) {
-      await this.#commitRest(rest.slice(0, rest.length >> 1), beganMs);
-      await this.#commitRest(rest.slice(rest.length >> 1), beganMs);
+      await this.#commitRest(rest.slice(0, rest.length >> 1), beganMs, vainUploads);
+      await this.#commitRest(rest.slice(rest.length >> 1), beganMs, vainUploads);
       return;
     }
     const uploaded = encoded.then((files) => this.#uploader.upload(files));
-    await this.#commit(rest, uploaded, beganMs);
+    await this.#commit(rest, uploaded, beganMs, vainUploads);
   }
-}
-
-/** Returns who waits for a batch whose rival is committed. */
-function beaten({ batch, reject }: Pending): Caller {
-  const first = batch.expectations[0] as Expectation;
-  return { batch: REFUSAL, resolve: ({ timestamp }) => reject(conflictOf(first, timestamp)) };
 }

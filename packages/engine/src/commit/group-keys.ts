@@ -9,12 +9,12 @@
  * Invariants:
  * - A condition of a group comes to the same before the group as it would right before its own batch, unless a rival comes first.
  * - No other batch writes a key that a batch with conditions puts or deletes, at its timestamp.
- * - Keys are looked at only once a condition has come, and no more than take a millisecond or two. They are told apart by their hashes: two that
+ * - Keys are looked at only once a condition has come, and no more than take a few milliseconds. They are told apart by their hashes: two that
  *   seem one end a group early.
  */
 import { MERGE } from '@clortho/sst';
-import type { Expectation, ParsedBatch } from '../input/batch.ts';
-import { areRivals, hashOfCondition, hashOfKey } from './rivals.ts';
+import type { ParsedBatch } from '../input/batch.ts';
+import { Claim, hashOfKey } from './rivals.ts';
 
 /** A batch of more operations pays for a commit of its own, whose upload goes on beside those of the next ones. */
 const BATCH_OPERATIONS_MAX = 256;
@@ -30,7 +30,7 @@ export class GroupKeys {
   readonly #batches: ParsedBatch[] = [];
   #operations = 0;
   /** By hash, whose a key is: of a batch with conditions and its rivals, or nobody's (`null`). There from the first condition on. */
-  #owners: Map<number, ParsedBatch | null> | undefined;
+  #owners: Map<number, Claim | null> | undefined;
 
   /** Adds the next batch, if it may join those before, and tells whether it has. The first always does. After a no, no other is asked about. */
   admits(batch: ParsedBatch): boolean {
@@ -42,7 +42,7 @@ export class GroupKeys {
     const owners = (this.#owners ??= new Map(
       this.#batches.flatMap((plain) => hashesOf(plain).common).map((hash) => [hash, null]),
     ));
-    const owner = guards ? this.#firstRivalOf(batch) : null;
+    const owner = guards ? this.#claimOf(batch) : null;
     const { owned, common } = hashesOf(batch);
     if (owned.some((hash) => owners.has(hash) && owners.get(hash) !== owner)) return false;
     if (common.some((hash) => (owners.get(hash) ?? owner) !== owner)) return false;
@@ -51,10 +51,11 @@ export class GroupKeys {
     return true;
   }
 
-  /** The batch itself if it has no rival yet. */
-  #firstRivalOf(batch: ParsedBatch): ParsedBatch {
-    const owner = this.#owners?.get(hashOfCondition(batch.expectations[0] as Expectation));
-    return owner && areRivals(owner, batch) ? owner : batch;
+  /** Returns the claim of the first rival of a batch, or its own. */
+  #claimOf(batch: ParsedBatch): Claim {
+    const own = new Claim(batch);
+    const first = this.#owners?.get(own.hash);
+    return first?.rivals(own) === true ? first : own;
   }
 }
 

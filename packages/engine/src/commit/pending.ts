@@ -37,6 +37,8 @@ export class Pending implements CommitRequest {
   isLetThrough = false;
   /** Once it is part of what is sent, only the outcome can tell its caller. */
   isSent = false;
+  /** It counts as sent before its upload already, and its signal for nothing. */
+  isBound = false;
   /** Its caller was told that it has failed. */
   isRefused = false;
 
@@ -69,7 +71,7 @@ export function isWaitedFor(pending: Pending): boolean {
 
 /** Returns the batches that still want to be committed; those that were aborted are told so. */
 export function stillWanted(group: readonly Pending[]): Pending[] {
-  for (const { signal, reject } of group) if (signal?.aborted) reject(abortReason(signal));
+  for (const pending of group) if (isAborted(pending)) pending.reject(abortReason(pending));
   return group.filter(isWanted);
 }
 
@@ -79,8 +81,8 @@ export function isWanted(pending: Pending): boolean {
 }
 
 /** Tells whether the caller of a batch has given up. */
-export function isAborted({ signal }: Pending): boolean {
-  return signal?.aborted === true;
+export function isAborted({ signal, isBound }: Pending): boolean {
+  return signal?.aborted === true && !isBound;
 }
 
 /** Returns the error of a batch that was abandoned before it was sent. */
@@ -88,8 +90,9 @@ export function notCommitted(): ClorthoError {
   return new ClorthoError('CLORTHO_UNAVAILABLE', 'the store was closed before the batch was committed');
 }
 
-function abortReason(signal: AbortSignal): ClorthoError {
+/** Returns the error of a batch whose caller has given up. */
+export function abortReason({ signal }: Pending): ClorthoError {
   return new ClorthoError('CLORTHO_ABORTED', 'the write was aborted before its commit', {
-    cause: signal.reason,
+    cause: signal?.reason,
   });
 }

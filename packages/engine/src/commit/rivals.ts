@@ -3,10 +3,10 @@
  * comes as two rivals, and so do callers who have read the same row.
  *
  *     group      a if absent │ b if absent │ a if absent │ a if absent
- *     files      a             b                                          if the first does not get there, the next one takes its place
+ *     files      a             b                                          the entrants; the others are reserves (`reserves.ts`)
  *
  * Invariants:
- * - Once one is committed, the key has a version that none of the others can have been told of: they fail without a read.
+ * - At the timestamp of the one that is committed, the key has a version that none of the others can have been told of: they fail without a read.
  * - In a group, first conditions with the same hash are those of rivals: `group-keys.ts` admits no others.
  */
 import { equalBytes, equalSlices, type Hash64, hashBytes } from '@clortho/base';
@@ -17,11 +17,30 @@ import type { FamilyOperations } from '../input/family-operations.ts';
 
 const hash: Hash64 = { low: 0, high: 0 };
 
-/** Tells whether two batches with conditions, and without range deletes, are rivals. */
-export function areRivals(one: ParsedBatch, other: ParsedBatch): boolean {
-  const first = one.expectations[0] as Expectation;
-  const { family, key } = other.expectations[0] as Expectation;
-  return family === first.family && equalBytes(key, first.key) && leaves(one, first) && leaves(other, first);
+/** What a batch with conditions, and without range deletes, contends for. */
+export class Claim {
+  readonly #first: Expectation;
+  /** A filter may take a row away at once. */
+  readonly #leavesRow: boolean;
+
+  /** Looks through the keys of the batch. */
+  constructor(batch: ParsedBatch) {
+    this.#first = batch.expectations[0] as Expectation;
+    this.#leavesRow = this.#first.family.record.filter === undefined && putsLast(batch, this.#first);
+  }
+
+  /** Of the key of the first condition. */
+  get hash(): number {
+    return hashOfCondition(this.#first);
+  }
+
+  /** Tells whether the batches are rivals. */
+  rivals(other: Claim): boolean {
+    const { family, key } = other.#first;
+    return (
+      this.#leavesRow && other.#leavesRow && family === this.#first.family && equalBytes(key, this.#first.key)
+    );
+  }
 }
 
 /** Splits a group into the batches that go into its files, and those that come after a rival. */
@@ -50,9 +69,8 @@ export function hashOfCondition({ family, key }: Expectation): number {
   return hashOfKey(family, key, 0, key.length);
 }
 
-/** Tells whether a key that a batch puts is sure to have a row right after it. A filter may take that away at once. */
-function leaves({ families }: ParsedBatch, { family, key }: Expectation): boolean {
-  if (family.record.filter !== undefined) return false;
+/** Tells whether the last operation on the key of a condition is a put. */
+function putsLast({ families }: ParsedBatch, { family, key }: Expectation): boolean {
   const { bytes, offsets, kinds, count } = families.find((own) => own.family === family) as FamilyOperations;
   let at = count - 1;
   while (!equalSlices(bytes, offsets[2 * at] as number, offsets[2 * at + 1] as number, key, 0, key.length))

@@ -7,7 +7,7 @@
  * - All batches of a group get one timestamp, above everything settled on every shard that the group touches.
  * - A shard that a batch only read takes part in its swap: its floor rises to the commit timestamp.
  */
-import { ClorthoError, Pace, throwIfAborted } from '@clortho/base';
+import { ClorthoError, Pace } from '@clortho/base';
 import {
   fileWith,
   type ManifestContext,
@@ -25,7 +25,7 @@ import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { CatchUp } from './catch-up.ts';
 import { type Condition, conditionOfGroup } from './condition.ts';
 import type { HeadRoom } from './head-room.ts';
-import { isWanted, notCommitted, type Pending } from './pending.ts';
+import { abortReason, isAborted, isWanted, notCommitted, type Pending } from './pending.ts';
 import { tellReaders } from './tell-readers.ts';
 import type { Upload } from './uploader.ts';
 
@@ -118,7 +118,8 @@ export class Swapper {
     decided: number | undefined,
   ): Promise<WriteResult | undefined> {
     const { manifest, keeper, tables, heads } = this.#context;
-    const { reads: readsIn, timestamp: named } = group[0] as Pending;
+    const first = group[0] as Pending;
+    const { reads: readsIn, timestamp: named } = first;
     const written = Map.groupBy(uploads, ({ file }) => file.place.shard);
     const reads = readsIn?.(view) ?? [];
     const touched = new Set([...written.keys(), ...reads]);
@@ -126,7 +127,7 @@ export class Swapper {
     const timestamp = decided ?? this.#timestampFor(view, touched, readsIn !== undefined, named);
     const prepared = await this.#prepare(view, written, reads, token, timestamp);
     if (prepared === undefined) return undefined;
-    if (group.length === 1) throwIfAborted(group[0]?.signal);
+    if (group.length === 1 && isAborted(first)) throw abortReason(first);
     if (this.#abandoned.aborted) throw notCommitted();
     const states = prepared.map(({ next }) => next);
     this.#inSwap = group;

@@ -69,10 +69,12 @@ export class ViewKeeper {
   /** How many reads of the heads have begun, and which is the last that the view has. */
   #readsBegun = 0;
   #lastRead = 0;
+  /** The one that began last. */
+  #reading: Promise<StoreView> | undefined;
   #lostAtMs = Number.NEGATIVE_INFINITY;
   #wentBack: WentBack | undefined;
   /** Never two at a time: the older one could end last. */
-  readonly #refreshes = new SharedRounds(() => this.#read());
+  readonly #refreshes = new SharedRounds(() => (this.#reading = this.#read()));
 
   /** Reads the first view. */
   static async open(
@@ -185,7 +187,11 @@ export class ViewKeeper {
   /** Returns a {@link refresh} for later, as of now: any that begins from here on serves it. */
   refreshLater(): () => StoreView | Promise<StoreView> {
     const begun = this.#readsBegun;
-    return () => (this.#lastRead > begun ? this.#view : this.refresh());
+    return () => {
+      if (this.#lastRead > begun) return this.#view;
+      const isUnderway = this.#readsBegun > begun && !this.#refreshes.isAtRest;
+      return isUnderway ? (this.#reading as Promise<StoreView>) : this.refresh();
+    };
   }
 
   /**

@@ -65,11 +65,21 @@ describe('rivals', () => {
     expect(far.puts).toBe(2);
   });
 
-  it('take the place of one whose commit has failed', async () => {
+  it('fail with the upload of the first, and make none of their own', async () => {
     const { store, far } = await newScene();
-    far.onPut = () => far.puts === 1 && Promise.reject(new ClorthoError('CLORTHO_INVALID', 'refused'));
-    const codes = await Promise.all(['k', 'k', 'k'].map((key) => take(store, key)));
-    expect(codes).toEqual(['CLORTHO_INVALID', 'none', CONFLICT]);
+    far.onPut = () => Promise.reject(new ClorthoError('CLORTHO_INVALID', 'refused'));
+    const codes = await Promise.all(Array.from({ length: 100 }, () => take(store, 'k')));
+    expect(new Set(codes)).toEqual(new Set(['CLORTHO_INVALID']));
+    expect(far.puts).toBe(1);
+  });
+
+  it('are known not to be committed where nobody knows that of the first', async () => {
+    const { store, far } = await newScene();
+    far.onSwap = () => Promise.reject(new ClorthoError('CLORTHO_OUTCOME_UNKNOWN', 'no reply'));
+    expect(await Promise.all([take(store, 'k'), take(store, 'k')])).toEqual([
+      'CLORTHO_OUTCOME_UNKNOWN',
+      'CLORTHO_UNAVAILABLE',
+    ]);
   });
 
   it.each(['onPut', 'onSwap'] as const)(
