@@ -51,7 +51,7 @@ export type Operation =
 
 /** Options of every call. */
 export interface CallOptions {
-  /** Aborts the call with `CLORTHO_ABORTED`; a write, a split or a truncation only until it is sent, a write not during a third upload. */
+  /** Aborts the call with `CLORTHO_ABORTED`; a write, a split or a truncation only until it is sent, a write not once its commit was uploaded twice in vain. */
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -384,7 +384,7 @@ export class Store {
     const named = timestamp === undefined ? undefined : commitTimestampOf(timestamp);
     const batch = parseBatch(operations, (name) => catalog.byName(name), this.#batchMemory);
     const readerOf = (time: number): Reader => readerAt(this.#parts.readerContext, time);
-    const condition = conditionOf(batch.expectations, readerOf, keeper, options.signal);
+    const condition = conditionOf(batch.expectations, readerOf, keeper);
     if (condition !== undefined && this.#parts.committer.queued.bytes > 0 && this.#parts.tables.mayLoadEarly)
       readEarly(batch.expectations, readerOf(0), keeper.view, options.signal);
     return { batch, timestamp: named, condition, signal: options.signal };

@@ -272,7 +272,7 @@ export class Committer {
         if (result === 'behind') continue;
         if (result === undefined) {
           // Nothing is on its way: who has given up meanwhile, or does before the next attempt, is told at once.
-          for (const pending of entrants) pending.isSent = pending.isBound = false;
+          for (const pending of entrants) pending.setBound(false);
           const isOver = stillWanted(entrants).length === 0 || entrants.some(({ isRefused }) => isRefused);
           return isOver ? undefined : LOST;
         }
@@ -308,14 +308,14 @@ export class Committer {
     const rest = stillWanted(group);
     if (rest.length === 0) return;
     const { entrants } = splitRivals(rest);
-    if (vainUploads >= VAIN_UPLOADS_MAX)
-      for (const pending of entrants) pending.isSent = pending.isBound = true;
+    if (vainUploads >= VAIN_UPLOADS_MAX) for (const pending of entrants) pending.setBound(true);
     const encoded = this.#uploader.encode(entrants);
     const isRefused = await encoded.then(
       () => false,
       () => true, // The commit of a batch that is alone has the error.
     );
     if (isRefused && rest.length > 1 && !this.#abandoned.signal.aborted) {
+      for (const pending of entrants) pending.setBound(false);
       await this.#commitRest(rest.slice(0, rest.length >> 1), beganMs, vainUploads);
       await this.#commitRest(rest.slice(rest.length >> 1), beganMs, vainUploads);
       return;

@@ -25,16 +25,15 @@ const KEYS_AT_ONCE = 4096;
 
 /**
  * Throws `CLORTHO_CONFLICT` unless what it stands for holds on `view`, or may hold once `view` is replaced. `timestamp` is that of the commit:
- * what has expired by then is gone.
+ * what has expired by then is gone. `signal` ends its reads.
  */
-export type Condition = (view: StoreView, timestamp: number) => Promise<void>;
+export type Condition = (view: StoreView, timestamp: number, signal?: AbortSignal) => Promise<void>;
 
-/** Returns the condition for `expectations`, of which `signal` ends the reads; `undefined` if there are none. */
+/** Returns the condition for `expectations`; `undefined` if there are none. */
 export function conditionOf(
   expectations: readonly Expectation[],
   readerAt: (timestamp: number) => Reader,
   keeper: ViewKeeper,
-  signal: AbortSignal | undefined,
 ): Condition | undefined {
   if (expectations.length === 0) return undefined;
   // One refresh serves all that wait.
@@ -43,7 +42,7 @@ export function conditionOf(
   const isLasting = expectations.every(({ family, version }) => version === undefined || !mayExpire(family));
   let heldOn: StoreView | undefined;
   let heldAt = 0;
-  return async (view, timestamp) => {
+  return async (view, timestamp, signal) => {
     if (view === heldOn && timestamp >= heldAt) return;
     const reader = readerAt(timestamp);
     if ((await findBroken(expectations, reader, view, signal)) === undefined) {
@@ -68,9 +67,10 @@ export function sharesConditions(group: readonly Pending[]): boolean {
   return group.some(({ condition, isAlone }) => condition !== undefined && !isAlone);
 }
 
-/** Returns what is asked before the swap of a group, if anything is. Of several batches, see {@link askConditions}. */
+/** Returns what is asked before the swap of a group, if anything is. That of a batch which is alone throws; of others see {@link askConditions}. */
 export function conditionOfGroup(group: readonly Pending[]): Condition | undefined {
-  if (group.length === 1) return group[0]?.condition;
+  const { isAlone, condition, signal } = group[0] as Pending;
+  if (isAlone) return condition && ((view, timestamp) => condition(view, timestamp, signal));
   return sharesConditions(group) ? (view, timestamp) => askConditions(group, view, timestamp) : undefined;
 }
 
@@ -119,10 +119,10 @@ function askEach(
 ): Promise<void> {
   return overlapping(group.length, GETS_IN_FLIGHT_MAX, (index) => {
     const pending = group[index] as Pending;
-    const { condition, context } = pending;
+    const { condition, context, signal, isBound } = pending;
     if (condition === undefined) return undefined;
     return context
-      .runInAsyncScope(condition, undefined, view, timestamp)
+      .runInAsyncScope(condition, undefined, view, timestamp, isBound ? undefined : signal)
       .catch((error: unknown) => onThrown(pending, error));
   });
 }

@@ -57,6 +57,12 @@ export class Pending implements CommitRequest {
     this.reject = reject;
   }
 
+  /** Sets {@link Pending.isBound}, and with it {@link Pending.isSent}. */
+  setBound(isBound: boolean): void {
+    this.isBound = isBound;
+    this.isSent = isBound;
+  }
+
   /** Tells its caller, and takes it out of its group. */
   refuse(error: unknown): void {
     this.isRefused = true;

@@ -2,7 +2,7 @@
  * What becomes of the batches of a group that come after a rival (`rivals.ts`), and so are in none of its files.
  *
  *     the rival is committed                       CLORTHO_CONFLICT
- *     it is given up, or its condition fails       the next one takes its place
+ *     it is given up, or its condition throws      the next one takes its place
  *     the commit fails                             they fail with it
  */
 import { ClorthoError, isClorthoError } from '@clortho/base';
@@ -20,9 +20,9 @@ export function beaten({ batch, reject }: Pending): Caller {
   return { batch: REFUSAL, resolve: ({ timestamp }) => reject(conflictOf(first, timestamp)) };
 }
 
-/** Fails reserves with what the commit of their group has thrown, unless that was a matter of its only batch. */
+/** Fails reserves with what the commit of their group has thrown, unless that is the abort of its only batch. */
 export function failReserves(reserves: readonly Pending[], cause: unknown): void {
-  if (isClorthoError(cause, 'CLORTHO_CONFLICT') || isClorthoError(cause, 'CLORTHO_ABORTED')) return;
+  if (isClorthoError(cause, 'CLORTHO_ABORTED')) return;
   const problem = 'the batch was not sent: the outcome of another one on its key is unknown';
   const error = isClorthoError(cause, 'CLORTHO_OUTCOME_UNKNOWN')
     ? new ClorthoError('CLORTHO_UNAVAILABLE', problem, { cause })

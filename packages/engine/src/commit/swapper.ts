@@ -103,10 +103,10 @@ export class Swapper {
     view: StoreView,
   ): Promise<number | undefined> {
     if ([...shards].some((shard) => stateOfShard(view, shard) === undefined)) return undefined;
-    const { reads, timestamp: named } = group[0] as Pending;
+    const { isAlone, reads, timestamp: named } = group[0] as Pending;
     const timestamp = this.#timestampFor(view, shards, reads !== undefined, named);
     await condition(view, timestamp);
-    return group.length === 1 || group.every(isWanted) ? timestamp : undefined;
+    return isAlone || group.every(isWanted) ? timestamp : undefined;
   }
 
   /** Puts a group on top of `view`, in its turn, at the timestamp for which its condition holds, if it has one. */

@@ -42,6 +42,22 @@ describe('the third upload of a group', () => {
     });
   });
 
+  it('is committed also where conditions have to be read again', async () => {
+    const { store, other, far } = await newScene({
+      families: { default: { ttlMs: 1e7 } },
+      cacheBytes: 0,
+      tableBytes: 0,
+    });
+    const keys = ['a', 'b', 'c', 'd'];
+    const { timestamp: ifVersion } = await other.write(keys.map((key) => ({ type: 'put', key, value: '' })));
+    await store.get('', { atLeast: 'latest' });
+    const stops = keys.map(() => new AbortController());
+    far.onPut = () => stops[far.puts - 1]?.abort();
+    const renew = (key: string, at: number): Promise<string> =>
+      codeOf(() => store.put(key, '', { ifVersion, signal: stops[at]?.signal }));
+    expect(await Promise.all(keys.map(renew))).toEqual([ABORTED, ABORTED, 'none', 'none']);
+  });
+
   it('lets those go who have given up, once it has lost its race', async () => {
     const race = ({ far, other }: Scene): unknown => far.puts === 3 && other.put('z', '');
     expect(await backlog(['a', 'b', 'c', 'd'], false, race)).toEqual({
@@ -50,4 +66,33 @@ describe('the third upload of a group', () => {
       rows: ['d=3'],
     });
   });
+});
+
+it('a group that is cut in halves before its third upload lets go who gives up while the first half is committed', async () => {
+  const merge = {
+    name: 'picky',
+    version: 1,
+    merge: (older: Uint8Array, newer: Uint8Array): Uint8Array => {
+      if (older.length === 0) throw new Error('refused');
+      return newer;
+    },
+  };
+  const { store, far } = await newScene({ families: { picky: { merge } } });
+  const stops = [new AbortController(), new AbortController(), new AbortController()];
+  far.onPut = () => stops[far.puts - 1]?.abort();
+  const write = (
+    type: 'put' | 'merge',
+    key: string,
+    value: string,
+    stop?: AbortController,
+  ): Promise<string> =>
+    codeOf(() => store.write([{ type, key, value, family: 'picky' }], { signal: stop?.signal }));
+  // The operands meet once the put between them has gone.
+  const codes = await Promise.all([
+    write('put', 'other', 'v', stops[0]),
+    write('merge', 'k', ''),
+    write('put', 'k', 'v', stops[1]),
+    write('merge', 'k', 'v', stops[2]),
+  ]);
+  expect(codes).toEqual([ABORTED, 'none', ABORTED, ABORTED]);
 });

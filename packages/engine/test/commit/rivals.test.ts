@@ -65,6 +65,20 @@ describe('rivals', () => {
     expect(far.puts).toBe(2);
   });
 
+  it('take the place of one whose other condition cannot be read', async () => {
+    const { store, other, far } = await newScene({ families: { more: {} } });
+    far.onPut = () => far.puts === 1 && other.put('m', 'theirs', { family: 'more' });
+    far.onGet = () => Promise.reject(new ClorthoError('CLORTHO_UNAVAILABLE', 'refused'));
+    const first = store.write([
+      { type: 'put', key: 'k', value: '', ifAbsent: true },
+      { type: 'put', key: 'm', value: '', ifAbsent: true, family: 'more' },
+    ]);
+    expect(await Promise.all([codeOf(() => first), take(store, 'k')])).toEqual([
+      'CLORTHO_UNAVAILABLE',
+      'none',
+    ]);
+  });
+
   it('fail with the upload of the first, and make none of their own', async () => {
     const { store, far } = await newScene();
     far.onPut = () => Promise.reject(new ClorthoError('CLORTHO_INVALID', 'refused'));
