@@ -13,6 +13,7 @@
  * - A batch is acknowledged only after its files are durable, as objects or in the heads, and its heads were swapped; it is visible
  *   here then.
  * - Every accepted batch is settled: by its commit, or when it is abandoned, after which none is sent any more.
+ * - A batch whose caller was told of an abort is not committed. Only one that has not been aborted is bound, and then its caller is told the outcome.
  */
 import { type Clock, ClorthoError, Pace, type Random, Rounds, shared } from '@clortho/base';
 import { mintToken } from '@clortho/manifest';

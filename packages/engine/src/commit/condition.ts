@@ -90,7 +90,7 @@ export async function allHold(
   return broken === 0;
 }
 
-/** Tells whether a group is likely to have a condition on a key that another, of batches that share their conditions, has one on. */
+/** Tells whether two groups seem, by hashes, to have conditions on the same key. An `other` that is alone is not looked at: it may have any number. */
 export function contends(group: readonly Pending[], other: readonly Pending[]): boolean {
   if (!sharesConditions(other)) return false;
   const hashesOf = (batches: readonly Pending[]): Set<number> =>
