@@ -65,6 +65,21 @@ describe('rivals', () => {
     expect(far.puts).toBe(2);
   });
 
+  it('take the place of one that is given up, however shortly before its swap', async () => {
+    const outcomes = new Set<string>();
+    for (let microtasks = 0; !outcomes.has(`none ${CONFLICT}`) && microtasks < 500; microtasks += 1) {
+      const { store, far } = await newScene();
+      const stop = new AbortController();
+      const abortLater = async (): Promise<void> => {
+        for (let left = microtasks; left > 0; left -= 1) await Promise.resolve();
+        stop.abort();
+      };
+      far.onPut = () => void abortLater();
+      outcomes.add((await Promise.all([take(store, 'k', stop.signal), take(store, 'k')])).join(' '));
+    }
+    expect([...outcomes]).toEqual(['CLORTHO_ABORTED none', `none ${CONFLICT}`]);
+  });
+
   it('take the place of one whose other condition cannot be read', async () => {
     const { store, other, far } = await newScene({ families: { more: {} } });
     far.onPut = () => far.puts === 1 && other.put('m', 'theirs', { family: 'more' });

@@ -60,6 +60,20 @@ describe('conditions on different keys', () => {
     expect(await taking).toBe('none');
   });
 
+  it('do not fail by a look at the heads that began before their call', async () => {
+    const { store, other, far } = await newScene();
+    const gate = newGate();
+    far.onReply = () => gate.wait();
+    const looking = store.get('', { atLeast: 'latest' });
+    await gate.reached;
+    await other.del('taken');
+    const taking = take(store, 'taken');
+    await systemClock.sleep(50);
+    gate.open();
+    await looking;
+    expect(await taking).toBe('none');
+  });
+
   it('fail alone where another handle comes first during the upload', async () => {
     const { store, other, far } = await newScene();
     const gate = newGate();

@@ -23,6 +23,8 @@ export async function newScene(own: OpenOptions = {}) {
     onPut: (): unknown => undefined,
     onGet: (): unknown => undefined,
     onSwap: (): unknown => undefined,
+    /** Registers were read, and the reply is on its way. */
+    onReply: (): unknown => undefined,
   };
   const objects = hookedObjects(backends.objects, (call) => {
     if (call === 'put') far.puts += 1;
@@ -30,6 +32,7 @@ export async function newScene(own: OpenOptions = {}) {
     return call === 'put' ? far.onPut() : far.onGet();
   });
   const registers = hookedRegisters(backends.registers, (call, _, when) => {
+    if (call === 'read' && when === 'after') return far.onReply();
     if (call !== 'swap' || when !== 'before') return undefined;
     far.swaps += 1;
     return far.onSwap();
