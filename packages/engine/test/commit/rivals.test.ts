@@ -74,8 +74,10 @@ describe('rivals', () => {
         for (let left = microtasks; left > 0; left -= 1) await Promise.resolve();
         stop.abort();
       };
-      far.onPut = () => void abortLater();
+      const aborts: Promise<void>[] = [];
+      far.onPut = () => aborts.push(abortLater());
       outcomes.add((await Promise.all([take(store, 'k', stop.signal), take(store, 'k')])).join(' '));
+      await Promise.all(aborts);
     }
     expect([...outcomes]).toEqual(['CLORTHO_ABORTED none', `none ${CONFLICT}`]);
   });
