@@ -4,24 +4,40 @@
  *     one by one   get: slot ···· row ···· copy │ get: slot ···· row ···· copy │ …        ···· the processor waits
  *     a wave       get get get … │ all slots ···· │ all rows ···· │ copy copy copy …
  *
- * A get that joins a wave is made a few microtasks later, when the other callers that were ready have made theirs, and in its own asynchronous context.
- * That costs a promise more, so gets join only as long as waves have many keys whose rows are found; now and then some try whether they would again.
+ * A get that joins a wave is made a few microtasks later, when the other callers that were ready have made theirs: in one loop with them where its hash leads to its row,
+ * or else by itself, in its own asynchronous context. That costs a promise more, so gets join only as long as waves have many keys whose rows are found; now and then some try whether they would again.
  *
  * Invariants:
- * - A get of a wave is an ordinary one that is made later, with copies of its key and options: the wave decides nothing about its answer.
+ * - A get of a wave comes to what an ordinary one would that is made later, with copies of its key and options.
  * - No more than {@link WAVES_MAX} waves wait, and the clock is looked at before each.
  */
 import { type Hash64, Rounds } from '@clortho/base';
 import type { OwnBytes, ReadOptions } from '../api.ts';
 import { KeyHashes } from './key-hashes.ts';
-import { type PointReads, PREFETCHED_MAX } from './point-reads.ts';
+import { type Peeked, type PointReads, PREFETCHED_MAX } from './point-reads.ts';
+import { NOT_RESIDENT } from './run-lookup.ts';
 import type { Turns } from './turns.ts';
 
 /** What a get comes to: at once, if memory can answer. */
 export type Got = OwnBytes | undefined | Promise<OwnBytes | undefined>;
 
-/** Makes a get. Key and hash are views, until it returns. */
-export type Get = (key: Uint8Array, options: ReadOptions, hash: Hash64) => Got;
+/** The gets of a wave by their places; one at least. */
+export interface WaveGets {
+  readonly count: number;
+  readonly keys: readonly Uint8Array[];
+  readonly options: readonly ReadOptions[];
+  readonly hashes: KeyHashes;
+  /** All are NOT_RESIDENT at first. */
+  readonly values: Peeked[];
+}
+
+/** Who makes gets. Keys and hashes are views, until a call returns. */
+export interface Getter {
+  /** Fills in the values that it has at once. Never throws, and calls nothing of the application. */
+  peekAll(gets: WaveGets): void;
+  /** Makes one that is left. */
+  get(key: Uint8Array, options: ReadOptions, hash: Hash64): Got;
+}
 
 /** The hash index has no longer keys. */
 const KEY_BYTES_MAX = 256;
@@ -32,12 +48,14 @@ const CREDIT_MAX = 2048;
 const PATIENCE = 2048;
 const WAVES_MAX = 32;
 const SPARE_WAVES_MAX = 8;
+/** In place of the options of a get that was made: their signal may hold anything. */
+const LET_GO: ReadOptions = {};
 
 /** See the module. */
 export class GetWaves {
   readonly #points: Pick<PointReads, 'prefetch'>;
   readonly #turns: Pick<Turns, 'look'>;
-  readonly #get: Get;
+  readonly #getter: Getter;
   /** Oldest first; the last one takes further gets while it has room. */
   readonly #waiting: Wave[] = [];
   readonly #spare: Wave[] = [];
@@ -49,10 +67,10 @@ export class GetWaves {
   #credit = 0;
 
   /** No get joins at first. */
-  constructor(points: Pick<PointReads, 'prefetch'>, turns: Pick<Turns, 'look'>, get: Get) {
+  constructor(points: Pick<PointReads, 'prefetch'>, turns: Pick<Turns, 'look'>, getter: Getter) {
     this.#points = points;
     this.#turns = turns;
-    this.#get = get;
+    this.#getter = getter;
   }
 
   /** Counts a get, and tells whether it is to {@link GetWaves.join}. */
@@ -74,7 +92,7 @@ export class GetWaves {
   }
 
   #begin(): Wave {
-    const wave = this.#spare.pop() ?? new Wave(this.#get);
+    const wave = this.#spare.pop() ?? new Wave(this.#getter);
     wave.open();
     this.#waiting.push(wave);
     this.#rounds.wake();
@@ -93,20 +111,21 @@ export class GetWaves {
 }
 
 /** Gets that wait for one promise. Its reactions run in the order in which they were added, so one function serves all of them. */
-class Wave {
-  readonly hashes = new KeyHashes(PREFETCHED_MAX);
+class Wave implements WaveGets {
   count = 0;
-  readonly #get: Get;
-  readonly #memory = new ArrayBuffer(PREFETCHED_MAX * KEY_BYTES_MAX);
   /** Views of the memory, which serve again for keys of their lengths. */
-  readonly #keys: Uint8Array[] = [];
-  readonly #options: (ReadOptions | undefined)[] = [];
+  readonly keys: Uint8Array[] = [];
+  readonly options: ReadOptions[] = [];
+  readonly hashes = new KeyHashes(PREFETCHED_MAX);
+  readonly values: Peeked[] = Array.from({ length: PREFETCHED_MAX }, () => NOT_RESIDENT);
+  readonly #getter: Getter;
+  readonly #memory = new ArrayBuffer(PREFETCHED_MAX * KEY_BYTES_MAX);
   #next = 0;
   #released: Promise<void> = Promise.resolve();
   #resolve: () => void = () => undefined;
 
-  constructor(get: Get) {
-    this.#get = get;
+  constructor(getter: Getter) {
+    this.#getter = getter;
   }
 
   open(): void {
@@ -119,25 +138,29 @@ class Wave {
 
   add(key: Uint8Array, options: ReadOptions): Promise<OwnBytes | undefined> {
     const place = this.count++;
-    let own = this.#keys[place];
+    let own = this.keys[place];
     if (own?.length !== key.length)
-      own = this.#keys[place] = new Uint8Array(this.#memory, place * KEY_BYTES_MAX, key.length);
+      own = this.keys[place] = new Uint8Array(this.#memory, place * KEY_BYTES_MAX, key.length);
     own.set(key);
     this.hashes.set(place, key);
-    this.#options[place] = options;
+    this.options[place] = options;
     return this.#released.then(this.#getNext);
   }
 
   /** Whoever awaits the result goes on when all gets were made. */
   release(): Promise<void> {
+    this.#getter.peekAll(this);
     this.#resolve();
     return this.#released;
   }
 
   readonly #getNext = (): Got => {
     const place = this.#next++;
-    const options = this.#options[place] as ReadOptions;
-    this.#options[place] = undefined; // Its signal may hold anything.
-    return this.#get(this.#keys[place] as Uint8Array, options, this.hashes.at(place));
+    const options = this.options[place] as ReadOptions;
+    const value = this.values[place];
+    this.options[place] = LET_GO;
+    this.values[place] = NOT_RESIDENT;
+    if (value !== NOT_RESIDENT) return value;
+    return this.#getter.get(this.keys[place] as Uint8Array, options, this.hashes.at(place));
   };
 }

@@ -128,10 +128,12 @@ export class KnownRows implements RowShareholder {
     key: Uint8Array,
     hash: Hash64,
   ): KnownRow | null | undefined {
-    if (isLog(family)) return undefined;
-    const row = this.#find(family, files, asOf, now, key, hash, 0);
-    if (row === undefined) this.#misses += 1;
-    return row;
+    return isLog(family) ? undefined : this.#find(family, files, asOf, now, key, hash, 0);
+  }
+
+  /** Counts a read that goes another way after {@link find}, which it may have asked twice. */
+  noteMiss(family: Family): void {
+    if (!isLog(family)) this.#misses += 1;
   }
 
   /** Tells whether there is a row of a key, of whatever time. `hash` is that of the key. */

@@ -101,19 +101,34 @@ export class PointReads {
     prefetchedBy?: Hash64,
   ): Peeked {
     checkOutsideFilter();
-    if (asOf !== undefined) checkHorizon(state, family, asOf);
     const hash = prefetchedBy ?? this.#hashAndPrefetch(key);
+    const value = this.peekByHash(state, family, key, asOf, now, hash);
+    if (value !== NOT_RESIDENT) return value;
+    this.#context.known.noteMiss(family);
+    return this.#search(this.target(state, family, asOf, now), key, hash, reach);
+  }
+
+  /** As {@link PointReads.peek}, by the ways that search nothing: known rows and the hash index. Their values have 4 KiB at most. */
+  peekByHash(
+    state: ShardState,
+    family: Family,
+    key: Uint8Array,
+    asOf: number | undefined,
+    now: number,
+    hash: Hash64,
+  ): Peeked {
+    if (asOf !== undefined) checkHorizon(state, family, asOf);
     const { known, tables } = this.#context;
     const files = filesOf(state, family);
     const row = known.find(family, files, asOf ?? state.head.upper, asOf === undefined ? now : 0, key, hash);
     if (row === null) return undefined;
     if (row !== undefined) return valueOfWords(row.words, row.valueStart, row.valueEnd);
     this.#doubt = KNOWN_IN_A_ROW;
+    if (asOf !== undefined || mayExpire(family)) return NOT_RESIDENT;
     const writtenUpTo = known.writtenUpTo(files, hash);
-    const isLasting = asOf === undefined && !mayExpire(family);
-    if (isLasting && this.#plain.isIndexed(files, key, hash.low | 0, hash.high | 0, writtenUpTo))
-      return indexedValue(tables);
-    return this.#search(this.target(state, family, asOf, now), key, hash, writtenUpTo, reach);
+    if (!this.#plain.isIndexed(files, key, hash.low | 0, hash.high | 0, writtenUpTo)) return NOT_RESIDENT;
+    known.noteMiss(family);
+    return indexedValue(tables);
   }
 
   /** Returns what a lookup reads where {@link peek} has no answer. */
@@ -136,9 +151,11 @@ export class PointReads {
       return new LookupTarget(this.#context, family, files, latestTime(state, now));
     hashBytes(key, 0, key.length, this.#hash);
     const row = this.#context.known.find(family, files, state.head.upper, now, key, this.#hash);
-    if (row === undefined) return this.target(state, family, undefined, now);
     if (row === null) return undefined;
-    return { value: valueOfWords(row.words, row.valueStart, row.valueEnd), timestamp: row.since };
+    if (row !== undefined)
+      return { value: valueOfWords(row.words, row.valueStart, row.valueEnd), timestamp: row.since };
+    this.#context.known.noteMiss(family);
+    return this.target(state, family, undefined, now);
   }
 
   /** As `runLookup`. */
@@ -169,8 +186,9 @@ export class PointReads {
     return hash;
   }
 
-  #search(target: LookupTarget, key: Uint8Array, hash: Hash64, writtenUpTo: number, reach: Reach): Peeked {
+  #search(target: LookupTarget, key: Uint8Array, hash: Hash64, reach: Reach): Peeked {
     const { known, turns } = this.#context;
+    const writtenUpTo = known.writtenUpTo(target.files, hash);
     turns.noteFiles(target.files.delta.length);
     const isPlain = target.time.latest && target.family.record.kind === 'kv';
     const value = isPlain ? this.#searchPlain(target, key, hash, writtenUpTo) : NOT_RESIDENT;

@@ -38,7 +38,7 @@ import { startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
 import { viewAfter } from '../view/restarts.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
-import { GetWaves, type Got } from './get-waves.ts';
+import { GetWaves, type Got, type WaveGets } from './get-waves.ts';
 import { KeyHashes } from './key-hashes.ts';
 import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
@@ -128,9 +128,10 @@ export class Reader {
     this.#context = context;
     this.#points = context.points;
     this.#waves = hasWaves
-      ? new GetWaves(context.points, context.turns, (key, options, hash) =>
-          this.#get(key, key, options, hash),
-        )
+      ? new GetWaves(context.points, context.turns, {
+          peekAll: (gets) => this.#peekAll(gets),
+          get: (key, options, hash) => this.#get(key, key, options, hash),
+        })
       : undefined;
   }
 
@@ -338,6 +339,29 @@ export class Reader {
     if (turn !== undefined) return this.#getAfter(turn, heldKeyBytes(key, bytes), ownedRead(options));
     const found = this.#find(bytes, options.family, options, 'files', hash);
     return found === NOT_RESIDENT ? this.#load(heldKeyBytes(key, bytes), ownedRead(options)) : found;
+  }
+
+  /** Answers those gets of a wave that read the family and the time of the first, where that takes no search. */
+  #peekAll({ count, keys, options, hashes, values }: WaveGets): void {
+    const first = options[0] as ReadOptions;
+    try {
+      const family = this.#context.family(first.family);
+      const view = this.#viewNow(first);
+      if (view === undefined || family.record.filter !== undefined) return;
+      const asOf = first.asOf === undefined ? undefined : this.#timestampNow(first.asOf, view);
+      if (asOf === undefined && first.asOf !== undefined) return;
+      const now = this.#nowOf(family);
+      for (let place = 0; place < count; place += 1) {
+        const own = options[place] as ReadOptions;
+        if (own !== first && (own.family !== first.family || own.asOf !== first.asOf)) continue;
+        const key = keys[place] as Uint8Array;
+        const state = stateOf(view, key);
+        if (asOf !== undefined && asOf > settledTimestamp(state.head)) continue;
+        values[place] = this.#points.peekByHash(state, family, key, asOf, now, hashes.at(place));
+      }
+    } catch {
+      // Those that are left are made one by one: whom the error concerns meets it again.
+    }
   }
 
   /** Hashes the next keys, from a place on, and prefetches their rows. */

@@ -4,20 +4,20 @@ import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom, systemCl
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open, type ReadOptions, type Store } from '../../src/index.ts';
-import { type Get, GetWaves } from '../../src/read/get-waves.ts';
+import { type Getter, GetWaves } from '../../src/read/get-waves.ts';
 import { PointReads } from '../../src/read/point-reads.ts';
 import { codeOf, text } from '../support/answers.ts';
 
 const KEY = encodeUtf8('key');
 
 /** Waves over nothing: every key has a row, or none has. */
-function newWaves(get: Get = () => undefined) {
+function newWaves(get: Getter['get'] = () => undefined, peekAll: Getter['peekAll'] = () => undefined) {
   const world = { hasRows: true, sizes: [] as number[], turn: undefined as Promise<void> | undefined };
   const prefetch = (_: unknown, from: number, to: number): number => {
     world.sizes.push(to - from);
     return world.hasRows ? to - from : 0;
   };
-  const waves = new GetWaves({ prefetch }, { look: () => world.turn }, get);
+  const waves = new GetWaves({ prefetch }, { look: () => world.turn }, { get, peekAll });
   /** Returns the share of so many gets that have joined. */
   const run = async (callers: number, gets: number): Promise<number> => {
     let [made, joined] = [0, 0];
@@ -68,6 +68,25 @@ describe('waves', () => {
     expect(Math.max(...world.sizes)).toBe(64);
   });
 
+  it('make only those gets by themselves that were not answered together, wave after wave', async () => {
+    const { waves } = newWaves(
+      (key) => encodeUtf8(`alone ${key[0]}`) as Uint8Array<ArrayBuffer>,
+      ({ count, keys, values }) => {
+        for (const [place, [first = 0]] of keys.slice(0, count).entries())
+          if (first % 3 > 0)
+            values[place] = first % 3 === 1 ? undefined : new Uint8Array(encodeUtf8(`${first}`));
+      },
+    );
+    await fc.assert(
+      fc.property(fc.array(fc.nat(255), { maxLength: 200, size: 'max' }), async (numbers) => {
+        const answers = await Promise.all(numbers.map((number) => waves.join(Uint8Array.of(number), {})));
+        expect(answers.map(text)).toEqual(
+          numbers.map((one) => [`alone ${one}`, undefined, `${one}`][one % 3]),
+        );
+      }),
+    );
+  });
+
   it('make every get with its own key, hash, options and context, whatever the others throw or call', async () => {
     const context = new AsyncLocalStorage<number>();
     onTestFinished(() => context.disable());
@@ -106,8 +125,8 @@ describe('a store with many callers', () => {
   const keyOf = (number: number): string => `k${number}${'x'.repeat(number % 5)}`;
 
   /** Rows in Current of two families, which were read until gets join waves. */
-  async function newStore(own: OpenOptions = {}) {
-    const store = await open('memory:', { compaction: 'manual', families: { other: {} }, ...own });
+  async function newStore(own: OpenOptions = {}, url = 'memory:') {
+    const store = await open(url, { compaction: 'manual', families: { other: {} }, ...own });
     onTestFinished(() => store.close());
     const puts = ['default', 'other'].flatMap((family) =>
       Array.from({ length: ROWS }, (_, number) => ({
@@ -117,7 +136,7 @@ describe('a store with many callers', () => {
         value: `${family} ${number}`,
       })),
     );
-    const { timestamp } = await store.write(puts);
+    const { timestamp } = await store.write(puts, { timestamp: own.time === 'external' ? 1 : undefined });
     await store.compact();
     const prefetch = vi.spyOn(PointReads.prototype, 'prefetch');
     onTestFinished(() => prefetch.mockRestore());
@@ -127,8 +146,8 @@ describe('a store with many callers', () => {
     return { store, timestamp, prefetched };
   }
 
-  const getSome = (store: Store): Promise<unknown[]> =>
-    Promise.all(Array.from({ length: 100 }, (_, number) => store.get(keyOf(number)).then(text)));
+  const getSome = (store: Store, options?: ReadOptions): Promise<unknown[]> =>
+    Promise.all(Array.from({ length: 100 }, (_, number) => store.get(keyOf(number), options).then(text)));
 
   it.each([256 * 2 ** 20, 2 ** 20])(
     'answers with what was written, beside commits and merges, with a cache of %i bytes',
@@ -164,6 +183,99 @@ describe('a store with many callers', () => {
       expect(prefetched()).toBeGreaterThan(cacheBytes > 2 ** 20 ? 30_000 : 100);
     },
   );
+
+  it('answers known rows without a get by itself, and counts every get once', async () => {
+    const { store, timestamp } = await newStore({ cacheBytes: 8 * 2 ** 20, refreshMs: 600_000 });
+    const alone = vi.spyOn(PointReads.prototype, 'peek');
+    onTestFinished(() => alone.mockRestore());
+    const before = (await store.stats()).rowCache;
+    await getSome(store);
+    await getSome(store, { asOf: timestamp });
+    expect(alone).not.toHaveBeenCalled();
+    await Promise.all(Array.from({ length: ROWS - 100 }, (_, number) => store.get(keyOf(100 + number))));
+    const { rowCache, hashIndex } = await store.stats();
+    expect([rowCache.hits - before.hits, rowCache.misses - before.misses]).toEqual([200, ROWS - 100]);
+    expect(Math.min(hashIndex.hits, alone.mock.calls.length)).toBeGreaterThan(100);
+  });
+
+  it('judges the known rows of a wave by the clock', async () => {
+    let aheadMicros = 0;
+    const clock = { ...systemClock, now: () => systemClock.now() + aheadMicros };
+    const { store, prefetched } = await newStore({
+      clock,
+      refreshMs: 3_600_000,
+      families: { default: { ttlMs: 600_000 }, other: {} },
+    });
+    aheadMicros = 601_000_000;
+    expect(new Set(await getSome(store))).toEqual(new Set([undefined]));
+    expect(prefetched()).toBe(100);
+  });
+
+  it('reads a wave as of an external time that only another handle has seen', async () => {
+    const url = 'memory:external-time-of-a-wave';
+    const { store, prefetched } = await newStore({ time: 'external', refreshMs: 600_000 }, url);
+    await using other = await open(url, { compaction: 'manual' });
+    await other.put(keyOf(0), 'new', { timestamp: 2 });
+    expect((await getSome(store, { asOf: 2 }))[0]).toBe('new');
+    expect(prefetched()).toBe(100);
+  });
+
+  it('fails those gets of a wave whose options are wrong, wherever they stand', async () => {
+    const { store, timestamp, prefetched } = await newStore();
+    await store.truncateHistory((await store.put('later', 'v')).timestamp);
+    const kinds: [ReadOptions, string][] = [
+      [{}, 'default 1'],
+      [{ family: 'other' }, 'other 1'],
+      [{ family: 'none' }, 'CLORTHO_INVALID'],
+      [{ asOf: 2 ** 52 }, 'CLORTHO_INVALID'],
+      [{ asOf: timestamp }, 'CLORTHO_HISTORY_TRUNCATED'],
+    ];
+    const answerTo = ([options]: (typeof kinds)[number]): Promise<string | undefined> =>
+      store.get(keyOf(1), options).then(text, (error: { code: string }) => error.code);
+    await fc.assert(
+      fc.property(fc.array(fc.constantFrom(...kinds), { minLength: 16, maxLength: 80 }), async (asked) => {
+        expect(await Promise.all(asked.map(answerTo))).toEqual(asked.map(([, answer]) => answer));
+      }),
+    );
+    expect(prefetched()).toBeGreaterThan(1600);
+  });
+
+  it('closes the time that a wave reads as of, on every shard', async () => {
+    const { store, prefetched } = await newStore({ shards: ['k'] });
+    const { timestamp } = await store.put('a', 'on the other shard');
+    await getSome(store, { asOf: timestamp });
+    expect(prefetched()).toBe(100);
+    expect((await store.stats()).shards[1]?.floor).toBeGreaterThanOrEqual(timestamp);
+  });
+
+  it('catches up before a wave once the process was stopped for long', async () => {
+    let stoppedMs = 0;
+    const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + stoppedMs };
+    const url = 'memory:stopped-before-a-wave';
+    const { store, prefetched } = await newStore({ clock, refreshMs: 600_000 }, url);
+    await using other = await open(url, { compaction: 'manual' });
+    await other.put(keyOf(0), 'new');
+    await new Promise(setImmediate);
+    stoppedMs = 3_600_000;
+    expect((await getSome(store))[0]).toBe('new');
+    expect(prefetched()).toBe(100);
+  });
+
+  it('asks a row filter in the context of each get', async () => {
+    const { store, prefetched } = await newStore();
+    const context = new AsyncLocalStorage<string>();
+    onTestFinished(() => context.disable());
+    const asked: boolean[] = [];
+    const keep = (key: Uint8Array): boolean => asked.push(text(key) === context.getStore()) > 0;
+    const family = await store.createFamily('filtered', { filter: { name: 'all', version: 1, keep } });
+    const keys = Array.from({ length: 100 }, (_, number) => keyOf(number));
+    await Promise.all(keys.map((key) => family.put(key, 'v')));
+    await family.getMany(keys);
+    asked.length = 0;
+    await Promise.all(keys.map((key) => context.run(key, () => family.get(key))));
+    expect(prefetched()).toBeGreaterThanOrEqual(100);
+    expect(asked).toEqual(keys.map(() => true));
+  });
 
   it('prefetches for getMany the rows that are known and those of the hash index', async () => {
     const { store, prefetched } = await newStore({ cacheBytes: 8 * 2 ** 20 });
