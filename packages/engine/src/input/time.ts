@@ -8,6 +8,11 @@ export function ownedTime<T extends Timestamp | undefined>(moment: T): T | Date 
   return isDate(moment) ? new Date(moment.getTime()) : moment;
 }
 
+/** Tells whether two moments are the same number, or `Date`s of the same millisecond, or both none. */
+export function isSameTime(one: Timestamp | undefined, other: Timestamp | undefined): boolean {
+  return one === other || (isDate(one) && isDate(other) && one.getTime() === other.getTime());
+}
+
 /**
  * Returns the timestamp of a moment in microseconds. A `Date` stands for its whole millisecond: its last
  * microsecond.

@@ -33,7 +33,7 @@ export interface WaveGets {
 
 /** Who makes gets. Keys and hashes are views, until a call returns. */
 export interface Getter {
-  /** Fills in the values that it has at once. Never throws, and calls nothing of the application. */
+  /** Fills in the values that it has at once. Never throws, and calls no filter or merge operator. */
   peekAll(gets: WaveGets): void;
   /** Makes one that is left. */
   get(key: Uint8Array, options: ReadOptions, hash: Hash64): Got;

@@ -34,7 +34,7 @@ import { checkKeys, heldKeyBytes, keyBytes } from '../input/bytes.ts';
 import { KeyList } from '../input/key-list.ts';
 import { checkReadNames } from '../input/known-options.ts';
 import { keyIntervalOf, OwnedRead } from '../input/range.ts';
-import { startTimestampOf, timestampOf } from '../input/time.ts';
+import { isSameTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
 import { viewAfter } from '../view/restarts.ts';
 import { type KeysRead, positionsOf, type StoreView } from '../view/store-view.ts';
@@ -353,7 +353,7 @@ export class Reader {
       const now = this.#nowOf(family);
       for (let place = 0; place < count; place += 1) {
         const own = options[place] as ReadOptions;
-        if (own !== first && (own.family !== first.family || own.asOf !== first.asOf)) continue;
+        if (own !== first && (own.family !== first.family || !isSameTime(own.asOf, first.asOf))) continue;
         const key = keys[place] as Uint8Array;
         const state = stateOf(view, key);
         if (asOf !== undefined && asOf > settledTimestamp(state.head)) continue;

@@ -198,6 +198,23 @@ describe('a store with many callers', () => {
     expect(Math.min(hashIndex.hits, alone.mock.calls.length)).toBeGreaterThan(100);
   });
 
+  it('reads as of Dates, of which some are the same', async () => {
+    let nowMs = Date.now();
+    const clock = { ...systemClock, now: () => 1000 * nowMs };
+    const { store } = await newStore({ clock, refreshMs: 600_000 });
+    const earlyMs = nowMs + 1000;
+    nowMs += 2000;
+    await store.put(keyOf(1), 'new');
+    const asOf = (ms: number): ReadOptions => ({ asOf: new Date(ms) });
+    await getSome(store, asOf(nowMs));
+    const alone = vi.spyOn(PointReads.prototype, 'peek');
+    onTestFinished(() => alone.mockRestore());
+    await getSome(store, asOf(nowMs));
+    expect(alone).not.toHaveBeenCalled();
+    const values = await Promise.all([nowMs, earlyMs, nowMs].map((ms) => store.get(keyOf(1), asOf(ms))));
+    expect(values.map(text)).toEqual(['new', 'default 1', 'new']);
+  });
+
   it('judges the known rows of a wave by the clock', async () => {
     let aheadMicros = 0;
     const clock = { ...systemClock, now: () => systemClock.now() + aheadMicros };
