@@ -4,8 +4,10 @@
  *     one by one   get: slot ···· row ···· copy │ get: slot ···· row ···· copy │ …        ···· the processor waits
  *     a wave       get get get … │ all slots ···· │ all rows ···· │ copy copy copy …
  *
- * A get that joins a wave is made a few microtasks later, when the other callers that were ready have made theirs: in one loop with them where its hash leads to its row,
- * or else by itself, in its own asynchronous context. That costs a promise more, so gets join only as long as waves have many keys whose rows are found; now and then some try whether they would again.
+ * A get that joins a wave is made a few microtasks later, when the other callers that were ready have made theirs. Those that read the family and the time of the first
+ * are answered in one loop where their hashes lead to their rows; any other by itself, in its own asynchronous context.
+ *
+ * To join costs a promise more, so gets do only as long as waves have many keys whose rows are found; now and then some try whether they would again.
  *
  * Invariants:
  * - A get of a wave comes to what an ordinary one would that is made later, with copies of its key and options.
