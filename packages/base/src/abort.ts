@@ -1,5 +1,7 @@
 /** Cancellation: an `AbortSignal` becomes a `CLORTHO_ABORTED` error whose cause is the signal's reason. */
+
 import { setMaxListeners } from 'node:events';
+import { type Blank, blankOf } from './blank.ts';
 import { ClorthoError } from './errors.ts';
 
 /** Returns the error that a call aborted by `signal` rejects with. */
@@ -90,11 +92,17 @@ export function abortable<T>(
 
 /** A wait for work. Of a caller who has given up, work that goes on for long keeps no more than this: not its signal, nor its error. */
 class Wait<T> {
+  static #blank: Blank;
   caller: Caller<T> | undefined;
+
+  constructor() {
+    Wait.#blank ??= blankOf(Wait, this);
+  }
 }
 
 /** Who waits. Both are classes, because waits may last (see `emptyArray`). */
 class Caller<T> {
+  static #blank: Blank;
   readonly resolve: (value: T) => void;
   readonly reject: (error: unknown) => void;
   readonly signal: AbortSignal;
@@ -106,6 +114,7 @@ class Caller<T> {
     signal: AbortSignal,
     onAbort: () => void,
   ) {
+    Caller.#blank ??= blankOf(Caller, this);
     this.resolve = resolve;
     this.reject = reject;
     this.signal = signal;

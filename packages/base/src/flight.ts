@@ -10,7 +10,9 @@
  * - Nothing is kept of a caller who has given up: work that hangs may see any number of them.
  * - Work that is begun by a caller without a signal has none either, and costs nothing for it.
  */
+
 import { abortedError, addAbortListener, removeAbortListener } from './abort.ts';
+import { type Blank, blankOf } from './blank.ts';
 
 /** A caller who may give up. */
 interface Waiter<T> {
@@ -22,6 +24,7 @@ interface Waiter<T> {
 
 /** See the module. */
 export class Flight<T> {
+  static #blank: Blank;
   /** What the work comes to; to look at it does not keep it going. */
   readonly outcome: Promise<T>;
   readonly #stop: AbortController | undefined;
@@ -30,6 +33,7 @@ export class Flight<T> {
 
   /** Begins `work`, which must not throw at once. Unless its first callers `mayLeave`, nothing ends it. */
   constructor(mayLeave: boolean, work: (signal: AbortSignal | undefined) => Promise<T>) {
+    Flight.#blank ??= blankOf(Flight, this);
     this.#stop = mayLeave ? new AbortController() : undefined;
     this.outcome = work(this.#stop?.signal);
     // Whoever waits is told; where all have left, nobody is concerned.

@@ -10,6 +10,7 @@ export {
   withEither,
 } from './abort.ts';
 export { allEnded } from './all-ended.ts';
+export { type Blank, blankOf } from './blank.ts';
 export { type Budget, budget } from './budget.ts';
 export {
   compareBytes,

@@ -4,6 +4,8 @@
  * Invariants:
  * - An interval is `[start, end)`; `end` is `undefined` where nothing bounds it. `start >= end` is empty.
  */
+
+import { type Blank, blankOf } from './blank.ts';
 import { compareBytes, EMPTY_BYTES, keySuccessor, prefixSuccessor } from './bytes.ts';
 import { ClorthoError } from './errors.ts';
 
@@ -14,10 +16,12 @@ export interface KeyInterval {
 }
 
 class Interval implements KeyInterval {
+  static #blank: Blank;
   readonly start: Uint8Array;
   readonly end: Uint8Array | undefined;
 
   constructor(start: Uint8Array, end: Uint8Array | undefined) {
+    Interval.#blank ??= blankOf(Interval, this);
     this.start = start;
     this.end = end;
   }

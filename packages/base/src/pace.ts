@@ -6,6 +6,8 @@
  *
  * Pieces of work that have paused all go on in the next turn, one after the other. So where there are many, each has a shorter stretch.
  */
+
+import { type Blank, blankOf } from './blank.ts';
 import type { Clock } from './clock.ts';
 import type { Steps } from './steps.ts';
 import { unfilledMemory } from './unfilled-memory.ts';
@@ -22,6 +24,7 @@ const loops = new WeakMap<Clock, Loop>();
 
 /** Measures one piece of work. */
 export class Pace {
+  static #blank: Blank;
   readonly #clock: Clock;
   readonly #loop: Loop;
   readonly #stepsPerLook: number;
@@ -32,6 +35,7 @@ export class Pace {
 
   /** Begins to measure; the clock is read once per `stepsPerLook` steps. */
   constructor(clock: Clock, stepsPerLook: number, sliceMs: number = SLICE_MS) {
+    Pace.#blank ??= blankOf(Pace, this);
     this.#clock = clock;
     this.#loop = loopOf(clock);
     this.#stepsPerLook = stepsPerLook;

@@ -8,16 +8,20 @@
  * - Each step takes constant time.
  * - Who has left refers to nobody: one dead link in old space would take all later ones there, too.
  */
+
 import { abortedError, addAbortListener, removeAbortListener } from './abort.ts';
+import { type Blank, blankOf } from './blank.ts';
 
 /** A caller in the line. */
 class Link<T> {
+  static #blank: Blank;
   readonly wish: T;
   readonly admit: () => void;
   before: Link<T> | undefined;
   behind: Link<T> | undefined;
 
   constructor(wish: T, admit: () => void) {
+    Link.#blank ??= blankOf(Link, this);
     this.wish = wish;
     this.admit = admit;
   }

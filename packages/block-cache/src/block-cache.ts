@@ -256,7 +256,10 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       resident.clear();
       flights.clear();
     },
-    stats: () => ({ hits, misses, loads, ...resident.counts() }),
+    stats() {
+      const { evictions, inserted, bytes, entries, bytesMax } = resident.counts();
+      return { hits, misses, loads, evictions, inserted, bytes, entries, bytesMax };
+    },
   };
 }
 

@@ -6,16 +6,18 @@
  *   and writing it back would lose them.
  * - Byte strings are copied out: a decoded value never keeps its input alive.
  */
-import { ClorthoError, isBytes } from '@clortho/base';
+import { type Blank, blankOf, ClorthoError, isBytes } from '@clortho/base';
 
 /** Reads the fields of one array in order. */
 export class FieldReader {
+  static #blank: Blank;
   readonly #fields: readonly unknown[];
   readonly #name: string;
   #next = 0;
 
   /** Reads `value`, which must be an array of `count` fields; `name` is for messages. */
   constructor(value: unknown, count: number, name: string) {
+    FieldReader.#blank ??= blankOf(FieldReader, this);
     if (!Array.isArray(value) || value.length !== count) {
       throw corruptField(name, `an array of ${count} fields`, value);
     }

@@ -10,7 +10,7 @@
  * - Nothing is visible until the caller commits the outputs in place of the inputs; a failed or aborted merge leaves
  *   only files that nobody refers to.
  */
-import { type Clock, systemClock, throwIfAborted } from '@clortho/base';
+import { type Blank, blankOf, type Clock, systemClock, throwIfAborted } from '@clortho/base';
 import { MergingCursor, RangeDeleteIndex, SparePieces, WorkMemory } from '@clortho/sst';
 import { loadCollector } from '../collector/load-collector.ts';
 import { loadFilter } from '../filter/load-filter.ts';
@@ -121,6 +121,7 @@ export async function executeMerge(
 
 /** What a merge has done so far. */
 class MergeRun {
+  static #blank: Blank;
   #rowsWritten = 0;
   #bytesWritten = 0;
   readonly #rowsTotal: number;
@@ -131,6 +132,7 @@ class MergeRun {
   #emitted: Promise<void> = Promise.resolve();
 
   constructor(job: MergeJob, io: MergeIo, options: MergeRunOptions, spare: SparePieces) {
+    MergeRun.#blank ??= blankOf(MergeRun, this);
     this.#rowsTotal = job.plan.inputs.reduce((sum, file) => sum + file.rows, 0);
     this.#io = io;
     this.#options = options;

@@ -11,7 +11,7 @@
  * - At most one file is open for reading. Rows outside of a file's bounds are not shown: it may be a clipped view.
  * - It moves forward only.
  */
-import { EMPTY_BYTES, invariant } from '@clortho/base';
+import { type Blank, blankOf, EMPTY_BYTES, invariant } from '@clortho/base';
 import {
   BLOCKED,
   type Block,
@@ -42,6 +42,7 @@ export interface OpenInput {
 
 /** Shows the rows of several inputs, ascending and disjoint, as one sequence. */
 export class InputCursor implements BlockCursor {
+  static #blank: Blank;
   keyBytes: Uint8Array = EMPTY_BYTES;
   keyStart = 0;
   keyEnd = 0;
@@ -57,6 +58,7 @@ export class InputCursor implements BlockCursor {
 
   /** Reads `inputs` in pieces of about `readAheadBytes`, and decodes them into `memory`. */
   constructor(inputs: readonly Input[], readAheadBytes: number, memory: WorkMemory) {
+    InputCursor.#blank ??= blankOf(InputCursor, this);
     this.#inputs = inputs;
     this.#readAheadBytes = readAheadBytes;
     this.#memory = memory;

@@ -7,7 +7,16 @@
  * Invariants:
  * - All versions of a key are in one file; the files of a stream are disjoint and ascend, range deletes included.
  */
-import { compareBytes, compareSlices, copyBytes, EMPTY_BYTES, invariant, keySuccessor } from '@clortho/base';
+import {
+  type Blank,
+  blankOf,
+  compareBytes,
+  compareSlices,
+  copyBytes,
+  EMPTY_BYTES,
+  invariant,
+  keySuccessor,
+} from '@clortho/base';
 import {
   type Block,
   type ChosenRows,
@@ -59,6 +68,7 @@ type Key = Pick<RowPosition, 'keyBytes' | 'keyStart' | 'keyEnd'>;
 
 /** Writes one sequence of files. */
 export class OutputStream implements CurrentSink {
+  static #blank: Blank;
   readonly #settings: StreamSettings;
   readonly #identity: StreamIdentity;
   #writer: SstWriter | undefined;
@@ -84,6 +94,7 @@ export class OutputStream implements CurrentSink {
 
   /** Creates a stream without files. */
   constructor(settings: StreamSettings, identity: StreamIdentity) {
+    OutputStream.#blank ??= blankOf(OutputStream, this);
     this.#settings = settings;
     this.#identity = identity;
     this.#rangeDeleteFences = rangeDeleteFences(identity.rangeDeletes, settings.targetFileBytes).reverse();

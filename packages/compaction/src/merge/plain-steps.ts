@@ -6,7 +6,7 @@
  * Invariants:
  * - The outputs have the rows that {@link RowSteps} would give them; but an operand right above a delete stays one.
  */
-import { allEnded, copyBytes, EMPTY_BYTES, invariant } from '@clortho/base';
+import { allEnded, type Blank, blankOf, copyBytes, EMPTY_BYTES, invariant } from '@clortho/base';
 import {
   BLOCK,
   BLOCKED,
@@ -34,6 +34,7 @@ const BYTES_PER_LOOK = 512 * 1024;
 
 /** See the module. */
 export class PlainSteps implements MergeSteps {
+  static #blank: Blank;
   read = 0;
   isAtEnd = false;
   readonly #merge: BlockMerge;
@@ -49,6 +50,7 @@ export class PlainSteps implements MergeSteps {
     outputs: MergeOutputs,
     windows: readonly number[],
   ) {
+    PlainSteps.#blank ??= blankOf(PlainSteps, this);
     this.#merge = merge;
     this.#lanes = lanes;
     this.#outputs = outputs;
@@ -159,6 +161,7 @@ function fenceOff(merge: BlockMerge, stream: OutputStream, first: Uint8Array): v
 
 /** Disjoint files, opened one after the other. */
 class Lane {
+  static #blank: Blank;
   /** Shows the block that {@link next} came to. */
   blocks: StoredBlocks | undefined;
   readonly #inputs: readonly Input[];
@@ -167,6 +170,7 @@ class Lane {
   #close: (() => void) | undefined;
 
   constructor(inputs: readonly Input[], readAheadBytes: number) {
+    Lane.#blank ??= blankOf(Lane, this);
     this.#inputs = inputs;
     this.#readAheadBytes = readAheadBytes;
   }

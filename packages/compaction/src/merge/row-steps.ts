@@ -3,6 +3,7 @@
  *
  * What is done per row is out of the asynchronous function that drives it: V8 compiles the loop of such a one anew for every call.
  */
+import { type Blank, blankOf } from '@clortho/base';
 import { BLOCKED, END, type MergingCursor, ROW, type Step } from '@clortho/sst';
 import { collectGroup } from '../versions/collect-group.ts';
 import { VersionGroup } from '../versions/version-group.ts';
@@ -17,6 +18,7 @@ const BYTES_PER_LOOK = 128 * 1024;
 
 /** See the module. */
 export class RowSteps implements MergeSteps {
+  static #blank: Blank;
   read = 0;
   readonly #cursor: MergingCursor<InputCursor>;
   readonly #outputs: MergeOutputs;
@@ -27,6 +29,7 @@ export class RowSteps implements MergeSteps {
 
   /** Begins with the first row. */
   constructor(cursor: MergingCursor<InputCursor>, outputs: MergeOutputs) {
+    RowSteps.#blank ??= blankOf(RowSteps, this);
     this.#cursor = cursor;
     this.#outputs = outputs;
     this.#step = cursor.seekFirst();

@@ -8,7 +8,7 @@
  * - A delete at the horizon or below is not listed: what it ended is gone, or may be gone by the next read. Values that
  *   are listed because they are among the newest ones of their key may be older.
  */
-import { copyBytes } from '@clortho/base';
+import { type Blank, blankOf, copyBytes } from '@clortho/base';
 import { NEVER } from '@clortho/sst';
 import { LifeValues } from './life-values.ts';
 import { type Life, livesOf } from './lives-of.ts';
@@ -28,12 +28,14 @@ export interface HistoryEntry {
 
 /** No literal: V8 keeps one that has a getter as a dictionary. */
 class PutEntry implements HistoryEntry {
+  static #blank: Blank;
   readonly timestamp: number;
   readonly kind = 'put';
   readonly #life: Life;
   readonly #values: LifeValues;
 
   constructor(life: Life, values: LifeValues) {
+    PutEntry.#blank ??= blankOf(PutEntry, this);
     this.timestamp = life.timestamp;
     this.#life = life;
     this.#values = values;

@@ -7,6 +7,7 @@
  *     versions    a  b  c  d | e  f  g  h | i  j  k          first to last: where each stretch begins is kept
  *     values      ·          | ·          | i  ij ijk        last to first: those of one stretch at a time
  */
+import { type Blank, blankOf } from '@clortho/base';
 import { type MergeOperator, mergeValues } from '../operator/merge-operator.ts';
 import { foldVersions } from './fold-versions.ts';
 import type { Life } from './lives-of.ts';
@@ -17,6 +18,7 @@ const STRETCH_MIN = 64;
 
 /** See the module. One use: it belongs to the lives of one group. */
 export class LifeValues {
+  static #blank: Blank;
   readonly #group: VersionGroup;
   readonly #operator: MergeOperator | undefined;
   /** The version onto which the present ones are folded, and how many a stretch has. */
@@ -30,6 +32,7 @@ export class LifeValues {
 
   /** Creates it for the lives of `group`. */
   constructor(group: VersionGroup, operator: MergeOperator | undefined) {
+    LifeValues.#blank ??= blankOf(LifeValues, this);
     this.#group = group;
     this.#operator = operator;
   }

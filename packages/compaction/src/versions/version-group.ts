@@ -10,11 +10,12 @@
  * - Nothing is allocated per version once the arrays have grown; values and the key are references into blocks.
  * - Timestamps strictly descend (while a backward collection is under way they ascend: it reverses at the end).
  */
-import { copyBytes, EMPTY_BYTES, emptyArray, equalSlices } from '@clortho/base';
+import { type Blank, blankOf, copyBytes, EMPTY_BYTES, emptyArray, equalSlices } from '@clortho/base';
 import { NEVER, PUT, type RowKind, type RowPosition } from '@clortho/sst';
 
 /** The versions of one key. One user at a time; {@link VersionGroup.clear} makes it ready for the next key. */
 export class VersionGroup {
+  static #blank: Blank;
   /** How many versions the group holds; the arrays may be longer. */
   length = 0;
   keyBytes: Uint8Array = EMPTY_BYTES;
@@ -32,6 +33,11 @@ export class VersionGroup {
   isAnswered = false;
   /** About what all versions take in their blocks that were come to since it was begun, also those that were not kept. */
   bytesPassed = 0;
+
+  /** Begins without a key. */
+  constructor() {
+    VersionGroup.#blank ??= blankOf(VersionGroup, this);
+  }
 
   /** Forgets the key and its versions, and lets go of their blocks. */
   clear(): void {

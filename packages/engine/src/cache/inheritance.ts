@@ -9,7 +9,7 @@
  * - One that is buried among old versions is wanted only if some of its rows were so before, and were read again and again since the last merge.
  * - They are protected where that block was: a merge does not leave what is hot to the next scan.
  */
-import type { Pace } from '@clortho/base';
+import { type Blank, blankOf, type Pace } from '@clortho/base';
 import type { CompactionFile } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
@@ -32,6 +32,7 @@ export const REQUESTED_BLOCKS_MIN = 4;
 
 /** What the inputs of one merge leave. */
 export class Inheritance {
+  static #blank: Blank;
   readonly #tables: Tables;
   readonly #inputs: readonly CompactionFile[];
   /** The largest first: it has the most to say of a key. */
@@ -39,6 +40,7 @@ export class Inheritance {
 
   /** Looks at the cache whenever it is asked. */
   constructor(tables: Tables, inputs: readonly CompactionFile[]) {
+    Inheritance.#blank ??= blankOf(Inheritance, this);
     this.#tables = tables;
     this.#inputs = inputs;
     this.#runs = runsOf(inputs);

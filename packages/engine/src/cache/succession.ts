@@ -14,7 +14,7 @@
  *   rate of compaction. A stretch whose turn comes while commits wait for compaction is left out.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
-import { type Clock, Pace } from '@clortho/base';
+import { type Blank, blankOf, type Clock, Pace } from '@clortho/base';
 import { type CompactionFile, compareUppers } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
@@ -64,6 +64,7 @@ interface Heir {
 
 /** The succession of one merge. */
 export class Succession {
+  static #blank: Blank;
   readonly #context: SuccessionContext;
   readonly #tables: Tables;
   readonly #inputs: readonly CompactionFile[];
@@ -81,6 +82,7 @@ export class Succession {
 
   /** Begins the succession of the inputs of a merge. */
   constructor(context: SuccessionContext, inputs: readonly CompactionFile[]) {
+    Succession.#blank ??= blankOf(Succession, this);
     this.#context = context;
     this.#tables = context.tables;
     this.#inputs = inputs;

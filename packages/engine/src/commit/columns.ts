@@ -1,5 +1,5 @@
 /** The operations of a group of batches on one family, in one piece of memory, numbered in the order in which they came. */
-import { eachInSteps, type Steps, unfilledMemory } from '@clortho/base';
+import { type Blank, blankOf, eachInSteps, type Steps, unfilledMemory } from '@clortho/base';
 import type { RowSlices } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { ParsedBatch } from '../input/batch.ts';
@@ -43,6 +43,7 @@ export function* gatherColumns(batches: readonly ParsedBatch[]): Steps<Columns[]
 
 /** What the batches have for one family, and how many operations and bytes that is. */
 class Parts {
+  static #blank: Blank;
   readonly list: FamilyOperations[] = [];
   count = 0;
   length = 0;
@@ -50,6 +51,10 @@ class Parts {
   areTogether = true;
   from = Number.POSITIVE_INFINITY;
   to = 0;
+
+  constructor() {
+    Parts.#blank ??= blankOf(Parts, this);
+  }
 
   add(part: FamilyOperations): void {
     this.list.push(part);

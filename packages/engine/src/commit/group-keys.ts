@@ -12,6 +12,7 @@
  * - Keys are looked at only once a condition has come, and no more than take a few milliseconds. They are told apart by their hashes: two that
  *   seem one end a group early.
  */
+import { type Blank, blankOf } from '@clortho/base';
 import { MERGE } from '@clortho/sst';
 import type { ParsedBatch } from '../input/batch.ts';
 import { Claim, hashOfKey } from './rivals.ts';
@@ -27,10 +28,16 @@ export function isTooLargeToShare(batch: ParsedBatch): boolean {
 
 /** The keys of one group; see the module. */
 export class GroupKeys {
+  static #blank: Blank;
   readonly #batches: ParsedBatch[] = [];
   #operations = 0;
   /** By hash, whose a key is: of a batch with conditions and its rivals, or nobody's (`null`). There from the first condition on. */
   #owners: Map<number, Claim | null> | undefined;
+
+  /** Has no batch yet. */
+  constructor() {
+    GroupKeys.#blank ??= blankOf(GroupKeys, this);
+  }
 
   /** Adds the next batch, if it may join those before, and tells whether it has. The first always does. After a no, no other is asked about. */
   admits(batch: ParsedBatch): boolean {

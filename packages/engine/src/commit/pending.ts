@@ -1,5 +1,5 @@
 /** A batch between the call that wrote it and its outcome. */
-import { ClorthoError } from '@clortho/base';
+import { type Blank, blankOf, ClorthoError } from '@clortho/base';
 import type { WriteResult } from '../api.ts';
 import { type AsyncContext, callersContext } from '../async-context.ts';
 import type { ParsedBatch } from '../input/batch.ts';
@@ -21,6 +21,7 @@ export interface CommitRequest {
 
 /** A batch on its way to its outcome. */
 export class Pending implements CommitRequest {
+  static #blank: Blank;
   readonly batch: ParsedBatch;
   readonly timestamp: CommitRequest['timestamp'];
   readonly reads: CommitRequest['reads'];
@@ -28,7 +29,7 @@ export class Pending implements CommitRequest {
   readonly signal: CommitRequest['signal'];
   readonly resolve: (result: WriteResult) => void;
   readonly reject: (error: unknown) => void;
-  readonly context: AsyncContext = callersContext();
+  readonly context: AsyncContext;
   /** Must not share a group with others. */
   isAlone: boolean;
   /** Ends the group that it is part of: a larger one could not be committed as a whole. */
@@ -44,6 +45,8 @@ export class Pending implements CommitRequest {
 
   /** `resolve` and `reject` tell its caller. */
   constructor(request: CommitRequest, resolve: Pending['resolve'], reject: Pending['reject']) {
+    Pending.#blank ??= blankOf(Pending, this);
+    this.context = callersContext();
     this.batch = request.batch;
     this.timestamp = request.timestamp;
     this.reads = request.reads;

@@ -9,7 +9,7 @@
  * - At the timestamp of the one that is committed, the key has a version that none of the others can have been told of: they fail without a read.
  * - In a group, first conditions with the same hash are those of rivals: `group-keys.ts` admits no others.
  */
-import { equalBytes, equalSlices, type Hash64, hashBytes } from '@clortho/base';
+import { type Blank, blankOf, equalBytes, equalSlices, type Hash64, hashBytes } from '@clortho/base';
 import { PUT } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
 import type { Expectation, ParsedBatch } from '../input/batch.ts';
@@ -19,12 +19,14 @@ const hash: Hash64 = { low: 0, high: 0 };
 
 /** What a batch with conditions, and without range deletes, contends for. */
 export class Claim {
+  static #blank: Blank;
   readonly #first: Expectation;
   /** A filter may take a row away at once. */
   readonly #leavesRow: boolean;
 
   /** Looks through the keys of the batch. */
   constructor(batch: ParsedBatch) {
+    Claim.#blank ??= blankOf(Claim, this);
     this.#first = batch.expectations[0] as Expectation;
     this.#leavesRow = this.#first.family.record.filter === undefined && putsLast(batch, this.#first);
   }

@@ -5,7 +5,7 @@
  * - Operations are not changed once they wait, so it is found out once which shards of a map they go to.
  * - While the same queue is asked about, it only grows at its end, or is emptied: each batch is looked at once.
  */
-import { compareBytes, partitionPoint } from '@clortho/base';
+import { type Blank, blankOf, compareBytes, partitionPoint } from '@clortho/base';
 import { type ShardMap, shardPosition } from '@clortho/manifest';
 import type { ParsedBatch } from '../input/batch.ts';
 import type { FamilyOperations } from '../input/family-operations.ts';
@@ -24,12 +24,18 @@ const known = new WeakMap<
 
 /** See the module. */
 export class WrittenPlaces {
+  static #blank: Blank;
   #map: ShardMap | undefined;
   #queue: BatchQueue = [];
   /** How many batches of the queue are in `#positions`. */
   #count = 0;
   /** By number of the family. */
   readonly #positions = new Map<number, Set<number>>();
+
+  /** Knows of no queue yet. */
+  constructor() {
+    WrittenPlaces.#blank ??= blankOf(WrittenPlaces, this);
+  }
 
   /** Takes in what is new in the queue, or all of it if it is another queue or map. */
   follow(map: ShardMap, queue: BatchQueue): void {

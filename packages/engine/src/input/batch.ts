@@ -8,7 +8,15 @@
  *   objects of a literal in old space once most of them outlive a collection; what they refer to stays with them until the next full
  *   one, and every small collection copies it: with 30,000 puts a second 25 MB/s, and pauses of 7 ms in place of 2.
  */
-import { ClorthoError, compareBytes, copyBytes, EMPTY_BYTES, encodeUtf8 } from '@clortho/base';
+import {
+  type Blank,
+  blankOf,
+  ClorthoError,
+  compareBytes,
+  copyBytes,
+  EMPTY_BYTES,
+  encodeUtf8,
+} from '@clortho/base';
 import type { MergeOperator } from '@clortho/compaction';
 import { DELETE, MERGE, PUT, type RowKind } from '@clortho/sst';
 import type { Bytes, Operation, PutCondition } from '../api.ts';
@@ -74,6 +82,7 @@ const BATCH_BYTES_MAX = 2 ** 31;
 const NONE: readonly never[] = [];
 
 class BatchParser implements ParsedBatch {
+  static #blank: Blank;
   families: readonly OperationsBuilder[] = NONE;
   readonly operations: number;
   bytes = 0;
@@ -89,6 +98,7 @@ class BatchParser implements ParsedBatch {
   #names: Set<string> | undefined;
 
   constructor(operations: number, familyOf: (name: string | undefined) => Family, memory: BatchMemory) {
+    BatchParser.#blank ??= blankOf(BatchParser, this);
     this.operations = operations;
     this.#familyOf = familyOf;
     this.#memory = memory;

@@ -11,7 +11,7 @@
  * - Operations keep their order. A range delete knows how many operations on keys came before it.
  * - The bytes are the batch's own; around them lie those of others.
  */
-import { copyBytes, isBytes } from '@clortho/base';
+import { type Blank, blankOf, copyBytes, isBytes } from '@clortho/base';
 import { KEY_BYTES_MAX, PUT, type RowKind, VALUE_BYTES_MAX } from '@clortho/sst';
 import type { Operation } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
@@ -44,6 +44,7 @@ const NO_RANGES: readonly RangeOperation[] = [];
 
 /** Gathers operations, copying their bytes. */
 export class OperationsBuilder implements FamilyOperations {
+  static #blank: Blank;
   readonly family: Family;
   bytes: Uint8Array;
   offsets: Uint32Array;
@@ -58,6 +59,7 @@ export class OperationsBuilder implements FamilyOperations {
 
   /** Begins without operations; `count` and `bytes` are how many there will be, as far as anybody knows. */
   constructor(family: Family, count: number, bytes: number, memory: BatchMemory) {
+    OperationsBuilder.#blank ??= blankOf(OperationsBuilder, this);
     this.family = family;
     const room = Math.min(bytes, FIRST_BYTES_MAX);
     this.end = memory.reserve(room);

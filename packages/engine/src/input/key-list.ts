@@ -1,5 +1,5 @@
 /** The keys of a call that looks at them only later, checked and copied back to back: an array for each takes ten times as long. */
-import { emptyArray, writeBytes } from '@clortho/base';
+import { type Blank, blankOf, emptyArray, writeBytes } from '@clortho/base';
 import type { Bytes } from '../api.ts';
 import { keyBytes } from './bytes.ts';
 
@@ -8,6 +8,7 @@ const PIECE_BYTES_MAX = 64 * 1024;
 
 /** See the module. */
 export class KeyList implements Iterable<Uint8Array> {
+  static #blank: Blank;
   readonly length: number;
   readonly #pieces = emptyArray<Uint8Array>();
   /** A key that does not fit behind the one before begins the next piece. */
@@ -19,6 +20,7 @@ export class KeyList implements Iterable<Uint8Array> {
    * @throws {ClorthoError} `CLORTHO_INVALID` as {@link keyBytes} does.
    */
   constructor(keys: readonly Bytes[]) {
+    KeyList.#blank ??= blankOf(KeyList, this);
     this.length = keys.length;
     this.#lengths = new Uint32Array(keys.length);
     let piece = new Uint8Array(0);

@@ -1,5 +1,5 @@
 /** Key ranges as users of a store write them. */
-import { ClorthoError, intervalOf, type KeyInterval } from '@clortho/base';
+import { type Blank, blankOf, ClorthoError, intervalOf, type KeyInterval } from '@clortho/base';
 import type {
   Bytes,
   ChunkOptions,
@@ -58,6 +58,7 @@ export function ownedRange({ gte, gt, lte, lt, prefix }: KeyRange): KeyRange {
 
 /** The options of a read that looks at them only later, when their caller may have changed them: a class, because reads may last (see `emptyArray`). */
 export class OwnedRead implements ReadOptions {
+  static #blank: Blank;
   readonly family: ReadOptions['family'];
   readonly asOf: ReadOptions['asOf'];
   readonly atLeast: ReadOptions['atLeast'];
@@ -65,6 +66,7 @@ export class OwnedRead implements ReadOptions {
 
   /** Copies them; throws as {@link ownedToken} does. */
   constructor(options: ReadOptions) {
+    OwnedRead.#blank ??= blankOf(OwnedRead, this);
     this.family = options.family;
     this.asOf = ownedTime(options.asOf);
     this.atLeast = ownedToken(options.atLeast);
@@ -74,6 +76,7 @@ export class OwnedRead implements ReadOptions {
 
 /** Those of a scan, the range as {@link ownedRange} returns it. */
 class OwnedScan extends OwnedRead implements ScanOptions {
+  static #blank: Blank;
   readonly gte: KeyRange['gte'];
   readonly gt: KeyRange['gt'];
   readonly lte: KeyRange['lte'];
@@ -85,6 +88,7 @@ class OwnedScan extends OwnedRead implements ScanOptions {
 
   constructor(options: ScanOptions) {
     super(options);
+    OwnedScan.#blank ??= blankOf(OwnedScan, this);
     this.gte = owned(options.gte);
     this.gt = owned(options.gt);
     this.lte = owned(options.lte);

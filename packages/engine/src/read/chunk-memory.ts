@@ -6,6 +6,7 @@
  * with stretches of 11–21 ms. New memory therefore comes with ballast, about as much garbage on the heap as its rows would be one by one,
  * and dies young. See docs/decisions/0045-chunks-die-young-or-are-reused.md.
  */
+import { type Blank, blankOf } from '@clortho/base';
 
 /** For every so many bytes of new memory … */
 const STEP_BYTES = 8 * 1024;
@@ -24,12 +25,14 @@ const BALLAST: readonly number[] = new Array<number>(512).fill(0.5);
 
 /** See the module. */
 export class ChunkMemory {
+  static #blank: Blank;
   readonly #reuse: boolean;
   /** Held also where it is not reused: when all are dead, `malloc` gives their pages back, and to get them again halves the speed. */
   #newest: ArrayBuffer | undefined;
 
   /** Creates it without any memory. */
   constructor(reuse: boolean) {
+    ChunkMemory.#blank ??= blankOf(ChunkMemory, this);
     this.#reuse = reuse;
   }
 

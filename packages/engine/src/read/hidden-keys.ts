@@ -8,7 +8,15 @@
  * further a scan has come. So it looks for a gap only once it has walked as far through hidden rows as it had come before, and jumps only
  * over several times as much. One that has had all from memory reads nothing ahead: after a long stretch, it counts hidden rows anew.
  */
-import { EMPTY_BYTES, intersectIntervals, isEmptyInterval, keyInterval, keySuccessor } from '@clortho/base';
+import {
+  type Blank,
+  blankOf,
+  EMPTY_BYTES,
+  intersectIntervals,
+  isEmptyInterval,
+  keyInterval,
+  keySuccessor,
+} from '@clortho/base';
 import type { VersionGroup, VersionRules } from '@clortho/compaction';
 import type { FileEntry } from '@clortho/manifest';
 import { currentWithin } from './fences.ts';
@@ -31,6 +39,7 @@ const ROW_BYTES = 20;
 
 /** See the module. */
 export class HiddenKeys {
+  static #blank: Blank;
   readonly #gaps: KnownGaps;
   readonly #range: ShardRange;
   /** The first of them, in its block; `undefined` while there is none. */
@@ -48,6 +57,7 @@ export class HiddenKeys {
 
   /** There are none yet. */
   constructor(gaps: KnownGaps, range: ShardRange) {
+    HiddenKeys.#blank ??= blankOf(HiddenKeys, this);
     this.#gaps = gaps;
     this.#range = range;
   }

@@ -1,14 +1,16 @@
 /** The hashes of keys that are read one after the other: made once, to prefetch by and to look up by. */
-import { type Hash64, hashBytes } from '@clortho/base';
+import { type Blank, blankOf, type Hash64, hashBytes } from '@clortho/base';
 
 /** See the module. */
 export class KeyHashes {
+  static #blank: Blank;
   /** Of each key the low half, then the high one. */
   readonly halves: Int32Array;
   readonly #hash: Hash64 = { low: 0, high: 0 };
 
   /** Has room for so many keys. */
   constructor(count: number) {
+    KeyHashes.#blank ??= blankOf(KeyHashes, this);
     this.halves = new Int32Array(2 * count);
   }
 

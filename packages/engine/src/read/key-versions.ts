@@ -11,6 +11,8 @@
 import {
   abortable,
   arrayOfLength,
+  type Blank,
+  blankOf,
   type Hash64,
   hashBytes,
   keySuccessor,
@@ -50,6 +52,7 @@ interface Source {
 
 /** See the module. It begins blocked. */
 export class KeyVersions {
+  static #blank: Blank;
   readonly #tables: Tables;
   readonly #key: Uint8Array;
   readonly #hash: Hash64 = { low: 0, high: 0 };
@@ -71,6 +74,7 @@ export class KeyVersions {
     turn: Turn | undefined,
     isEager = false,
   ) {
+    KeyVersions.#blank ??= blankOf(KeyVersions, this);
     this.#tables = tables;
     this.#left = files.toSorted((left, right) => right.maxTimestamp - left.maxTimestamp).reverse();
     this.#key = key;

@@ -6,7 +6,7 @@
  *   of them while none of their blocks is read.
  * - Reading ahead goes on from file to file, by as many blocks as were passed.
  */
-import { compareBytes, type KeyInterval } from '@clortho/base';
+import { type Blank, blankOf, compareBytes, type KeyInterval } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import {
   BLOCKED,
@@ -51,6 +51,7 @@ const last: Move = (cursor) => cursor.seekLast();
 
 /** See the module. */
 export class LevelCursor extends ShownRow implements BlockCursor {
+  static #blank: Blank;
   bytesPassed = 0;
   readonly #tables: Tables;
   readonly #files: readonly FileEntry[];
@@ -75,6 +76,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   /** `files` are in key order and disjoint. `counts` grows as files are left. */
   constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, cursors: FileCursors) {
     super();
+    LevelCursor.#blank ??= blankOf(LevelCursor, this);
     this.#tables = tables;
     this.#files = files;
     this.#counts = counts;

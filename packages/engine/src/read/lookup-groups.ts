@@ -8,7 +8,7 @@
  * - Those that wait for the same block share one load, however small the cache is; two, if the key of the first lies behind its last row.
  * - No more than {@link GETS_IN_FLIGHT_MAX} loads are on their way; once a call has failed, none is.
  */
-import { allEnded, budget, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
+import { allEnded, type Blank, blankOf, budget, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
 import { Lookup, type LookupTarget } from './lookup.ts';
 
 /** How many loads of one call are on their way at the same time. */
@@ -20,6 +20,7 @@ const FEW_LOADS = 8;
 
 /** A lookup, and where its value belongs. */
 export class Running {
+  static #blank: Blank;
   readonly lookup: Lookup = new Lookup();
   target: LookupTarget | undefined;
   key: Uint8Array = EMPTY_BYTES;
@@ -27,6 +28,11 @@ export class Running {
   /** The keys of its riders (see `lookups.ts`), and their places. */
   readonly riderKeys: Uint8Array[] = [];
   readonly riderPlaces: number[] = [];
+
+  /** Looks for nothing yet. */
+  constructor() {
+    Running.#blank ??= blankOf(Running, this);
+  }
 }
 
 /** Lookups that wait for the same. */

@@ -14,7 +14,15 @@
  * - Nothing is loaded for a row that is known, once the files that are newer have been passed.
  * - With a file that has to be opened, up to as many others are opened as it has asked before, open or not, and 64 at most. From the second on, so may the runs of a `kv` family and its file of Current be.
  */
-import { allEnded, EMPTY_BYTES, equalSlices, type Hash64, hashBytes } from '@clortho/base';
+import {
+  allEnded,
+  type Blank,
+  blankOf,
+  EMPTY_BYTES,
+  equalSlices,
+  type Hash64,
+  hashBytes,
+} from '@clortho/base';
 import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
@@ -33,6 +41,7 @@ import { valueOfWords } from './value-of.ts';
 
 /** What a lookup reads. */
 export class LookupTarget {
+  static #blank: Blank;
   readonly tables: Tables;
   readonly folds: KnownFolds;
   readonly family: Family;
@@ -49,6 +58,7 @@ export class LookupTarget {
     time: ReadTime,
     known?: KnownRows,
   ) {
+    LookupTarget.#blank ??= blankOf(LookupTarget, this);
     this.tables = store.tables;
     this.folds = store.folds;
     this.family = family;

@@ -9,7 +9,7 @@
  * Invariants:
  * - A rider is looked up like any other key, only later; unless it has to wait for another file, its block is not loaded again, however small the cache is.
  */
-import { abortable, type Clock, emptyArray, Pace, throwIfAborted } from '@clortho/base';
+import { abortable, type Blank, blankOf, type Clock, emptyArray, Pace, throwIfAborted } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import { BLOCKED, sortKeysInSteps } from '@clortho/sst';
 import type { Lookup, LookupTarget } from './lookup.ts';
@@ -46,6 +46,7 @@ export function resolvingTo<T>(use: UseFound<T>): Conclude<T> {
 
 /** See the module. One call at a time. */
 export class Lookups<T> {
+  static #blank: Blank;
   readonly #values: (T | undefined)[];
   readonly #conclude: Conclude<T>;
   readonly #turns: Turns;
@@ -72,6 +73,7 @@ export class Lookups<T> {
     { turns, clock }: { readonly turns: Turns; readonly clock: Clock },
     signal: AbortSignal | undefined,
   ) {
+    Lookups.#blank ??= blankOf(Lookups, this);
     this.#values = values;
     this.#conclude = conclude;
     this.#turns = turns;

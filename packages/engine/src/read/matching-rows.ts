@@ -14,6 +14,8 @@
  */
 import {
   arrayOfLength,
+  type Blank,
+  blankOf,
   type Clock,
   ClorthoError,
   compareBytes,
@@ -59,6 +61,7 @@ interface MatchContext {
 
 /** See the module. */
 export class MatchingRows {
+  static #blank: Blank;
   readonly #context: MatchContext;
   readonly #prune: Prune;
   readonly #signal: AbortSignal | undefined;
@@ -79,6 +82,7 @@ export class MatchingRows {
 
   /** There are none yet. */
   constructor(context: MatchContext, prune: Prune, signal: AbortSignal | undefined) {
+    MatchingRows.#blank ??= blankOf(MatchingRows, this);
     this.#context = context;
     this.#prune = prune;
     this.#signal = signal;

@@ -11,7 +11,14 @@
  * - When a key is shown, all that was skipped of it has been noted: every cursor has come past it by then.
  * - Only gaps are skipped of a delta file with merge operands: what they come to, their own statistics do not tell.
  */
-import { compareBytes, EMPTY_BYTES, type KeyInterval, keySuccessor } from '@clortho/base';
+import {
+  type Blank,
+  blankOf,
+  compareBytes,
+  EMPTY_BYTES,
+  type KeyInterval,
+  keySuccessor,
+} from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
 import {
   type CollectorDefinition,
@@ -35,6 +42,7 @@ export interface Skipped {
 
 /** See the module. */
 export class Pruning {
+  static #blank: Blank;
   /** Returns keys from around one on, in the order of the scan, of which no row of a file counts. Set by the scan, once it knows. */
   gapIn: ((file: FileEntry, key: Uint8Array) => KeyInterval | undefined) | undefined;
   readonly #mayMatch: MayMatch;
@@ -45,6 +53,7 @@ export class Pruning {
 
   /** Nothing was skipped yet. `turn` is asked among the blocks that are. */
   constructor(mayMatch: MayMatch, collectors: readonly CollectorDefinition[], reverse: boolean, turn?: Turn) {
+    Pruning.#blank ??= blankOf(Pruning, this);
     this.#mayMatch = mayMatch;
     this.#collectors = collectors;
     this.#reverse = reverse;

@@ -12,6 +12,8 @@
  */
 import {
   abortable,
+  type Blank,
+  blankOf,
   type Clock,
   intersectIntervals,
   isClorthoError,
@@ -75,12 +77,14 @@ export interface RangeScanContext {
 
 /** Where and when a read begins: a class, because reads may last (see `emptyArray`). */
 export class ReadStart {
+  static #blank: Blank;
   readonly view: StoreView;
   /** The time of the read; `undefined` for the newest state of each shard. */
   readonly timestamp: number | undefined;
 
   /** Of the newest state, unless a time is given. */
   constructor(view: StoreView, timestamp?: number) {
+    ReadStart.#blank ??= blankOf(ReadStart, this);
     this.view = view;
     this.timestamp = timestamp;
   }
@@ -99,6 +103,7 @@ export class ReadCounts implements PruneReport {
 
 /** See the module. */
 export class RangeScan {
+  static #blank: Blank;
   readonly #context: RangeScanContext;
   readonly #family: Family;
   readonly #options: RangeScanOptions;
@@ -139,6 +144,7 @@ export class RangeScan {
     range: KeyInterval,
     options: RangeScanOptions,
   ) {
+    RangeScan.#blank ??= blankOf(RangeScan, this);
     checkOrder(options);
     const limit = options.limit === undefined ? undefined : Math.ceil(options.limit);
     const { time, clock } = context;

@@ -1,4 +1,5 @@
 /** The times of one read on one shard. */
+import { type Blank, blankOf } from '@clortho/base';
 import { filteredAt, isExpired, type Resolved, type VersionRules } from '@clortho/compaction';
 import type { Family } from '../catalog/family.ts';
 
@@ -12,6 +13,7 @@ export const NO_FLOOR = -1;
  * - `asOf` is settled on the shard: no later commit lands at or below it, so the answer never changes.
  */
 export class ReadTime {
+  static #blank: Blank;
   /** Versions up to this timestamp are visible. */
   readonly asOf: number;
   /** Rows whose lifetime ended at or before this moment are invisible; at least `asOf`. */
@@ -21,6 +23,7 @@ export class ReadTime {
 
   /** See the fields. */
   constructor(asOf: number, expiryAt: number, latest: boolean) {
+    ReadTime.#blank ??= blankOf(ReadTime, this);
     this.asOf = asOf;
     this.expiryAt = expiryAt;
     this.latest = latest;

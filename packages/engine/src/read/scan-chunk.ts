@@ -1,4 +1,5 @@
 /** Rows of a scan as columns. */
+import { type Blank, blankOf } from '@clortho/base';
 import type { OwnBytes, ScanRow } from '../api.ts';
 import type { ChunkMemory } from './chunk-memory.ts';
 import { scanRow } from './scan-items.ts';
@@ -11,6 +12,7 @@ import { scanRow } from './scan-items.ts';
  * of memory, and what {@link ScanChunk.key} and {@link ScanChunk.value} return are views of it.
  */
 export class ScanChunk {
+  static #blank: Blank;
   /** How many rows there are, at least 1. */
   readonly length: number;
   /** Keys back to back. */
@@ -30,6 +32,7 @@ export class ScanChunk {
 
   /** Made by scans: columns to fill, in one piece of memory. Five would take longer to come by than a few rows to copy. */
   constructor(rows: number, keyBytes: number, valueBytes: number, source?: ChunkMemory) {
+    ScanChunk.#blank ??= blankOf(ScanChunk, this);
     const startBytes = (rows + 1) * Uint32Array.BYTES_PER_ELEMENT;
     const timestampBytes = rows * Float64Array.BYTES_PER_ELEMENT;
     const bytes = timestampBytes + 2 * startBytes + keyBytes + valueBytes;

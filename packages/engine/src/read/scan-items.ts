@@ -15,17 +15,24 @@ const SLAB_BYTES = 128 * 1024;
 const SHARED_BYTES_MAX = SLAB_BYTES / 4;
 
 const slabs = new Slabs(SLAB_BYTES);
+const NO_BYTES = new Uint8Array(0);
 
-const Row = plain(function (this: Writable<ScanRow>, key: OwnBytes, value: OwnBytes, timestamp: number) {
-  this.key = key;
-  this.value = value;
-  this.timestamp = timestamp;
-});
+const Row = plain(
+  function (this: Writable<ScanRow>, key: OwnBytes, value: OwnBytes, timestamp: number) {
+    this.key = key;
+    this.value = value;
+    this.timestamp = timestamp;
+  },
+  [NO_BYTES, NO_BYTES, Number.MAX_SAFE_INTEGER],
+);
 
-const Result = plain(function (this: { value: unknown; done: boolean }, done: boolean) {
-  this.value = undefined;
-  this.done = done;
-});
+const Result = plain(
+  function (this: { value: unknown; done: boolean }, done: boolean) {
+    this.value = undefined;
+    this.done = done;
+  },
+  [true],
+);
 
 /** Returns what so many bytes of rows are cut from: the slabs that all share, or one that has just enough. */
 export function roomFor(bytes: number): Slabs {
@@ -50,14 +57,14 @@ export function finished(): IteratorReturnResult<undefined> {
   return new Result(true) as IteratorReturnResult<undefined>;
 }
 
-/** Returns a constructor of objects that nothing tells from those of a literal. */
+/** Returns a constructor of objects that nothing tells from those of a literal. It holds one, made of `blank`, for the reason that classes do (see `blankOf`). */
 function plain<T, Given extends unknown[]>(
   fill: (this: T, ...given: Given) => void,
+  blank: NoInfer<Given>,
 ): new (
   ...given: Given
 ) => T {
   fill.prototype = Object.prototype;
-  return fill as unknown as new (
-    ...given: Given
-  ) => T;
+  const Plain = fill as unknown as new (...given: Given) => T;
+  return Object.assign(Plain, { blank: new Plain(...blank) });
 }

@@ -11,7 +11,14 @@
  * Invariants:
  * - Once puts were taken, the cursor is on a key of which nothing was taken, or blocked: then puts are taken again before anything else.
  */
-import { compareBytes, compareSlices, equalSlices, type KeyInterval } from '@clortho/base';
+import {
+  type Blank,
+  blankOf,
+  compareBytes,
+  compareSlices,
+  equalSlices,
+  type KeyInterval,
+} from '@clortho/base';
 import type { VersionRules } from '@clortho/compaction';
 import {
   BLOCKED,
@@ -36,6 +43,7 @@ const PAUSE_KEYS = 64;
 
 /** See the module. */
 export class ScanLeg {
+  static #blank: Blank;
   readonly interval: KeyInterval;
   /** Versions up to this timestamp do not count, in whatever file they are. */
   readonly floor: number;
@@ -48,7 +56,7 @@ export class ScanLeg {
   /** The only source, if there is one. */
   readonly #only: BlockCursor | undefined;
   /** The puts that are being taken have timestamps above this one, and keys short of that. */
-  #above = 0;
+  #above: number = NEVER;
   #bound: Uint8Array | undefined;
   /** What stretches have gained lately, in rows, and for how many more keys none is looked for. */
   #credit = CREDIT_ROWS_MAX;
@@ -59,6 +67,7 @@ export class ScanLeg {
 
   /** Moves to the first row of `interval`, which is within that of `range`, or is blocked on the way. */
   constructor(range: ShardRange, interval: KeyInterval, floor: number) {
+    ScanLeg.#blank ??= blankOf(ScanLeg, this);
     this.interval = interval;
     this.floor = floor;
     this.sources = new ShardCursor(range, interval, floor);

@@ -12,7 +12,7 @@
  * - Rows come in key order (reversed with `reverse`), each key at most once. Current is trusted to have one row per key, also across blocks.
  * - A row that is gathered is what a point lookup at the same time finds, unless files or blocks were skipped by their statistics.
  */
-import { allEnded, isEmptyInterval, type KeyInterval, keyInterval } from '@clortho/base';
+import { allEnded, type Blank, blankOf, isEmptyInterval, type KeyInterval, keyInterval } from '@clortho/base';
 import {
   collectGroup,
   collectGroupBackward,
@@ -42,6 +42,7 @@ const OLDER_BLOCKS_MIN = 2;
 
 /** A scan in progress. */
 export class ShardScan {
+  static #blank: Blank;
   readonly #range: ShardRange;
   readonly #gaps: KnownGaps;
   #leg: ScanLeg;
@@ -58,6 +59,7 @@ export class ShardScan {
 
   /** Begins a scan; whatever it needs to have loaded, the first fill is blocked on. */
   constructor(range: ShardRange, gaps: KnownGaps) {
+    ShardScan.#blank ??= blankOf(ShardScan, this);
     const { tables, family, files } = range.target;
     this.#range = range;
     this.#gaps = gaps;

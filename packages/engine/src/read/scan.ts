@@ -3,7 +3,7 @@
  * first and the last call, which are much of a short scan. On that way no method has a closure in it: its scope would be allocated for every
  * call, whether it is made or not.
  */
-import { ClorthoError } from '@clortho/base';
+import { type Blank, blankOf, ClorthoError } from '@clortho/base';
 import type { ChunkOptions, ScanOptions, ScanRow } from '../api.ts';
 import { checkChunkOptions } from '../input/range.ts';
 import { ChunkMemory } from './chunk-memory.ts';
@@ -40,6 +40,7 @@ export type ReadCheck = (signal: AbortSignal | undefined) => void;
  * copies of a few rows rather than the rows, or each keeps some 128 KiB alive.
  */
 export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
+  static #blank: Blank;
   readonly #begin: BeginScan;
   readonly #options: ScanOptions;
   readonly #signal: AbortSignal | undefined;
@@ -56,6 +57,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
 
   /** Made by `scan` of stores, families, snapshots and transactions. */
   constructor(begin: BeginScan, options: ScanOptions, check: ReadCheck, observer?: ScanObserver) {
+    Scan.#blank ??= blankOf(Scan, this);
     this.#begin = begin;
     this.#options = options;
     this.#signal = options.signal;
@@ -235,10 +237,12 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
 
 /** The chunks of a scan. No generator: that makes several promises for each, and would not end the scan if it is left before it began. */
 class Chunks implements AsyncGenerator<ScanChunk, void, undefined> {
+  static #blank: Blank;
   readonly next: () => Promise<Next<ScanChunk>>;
   readonly #scan: Scan;
 
   constructor(scan: Scan, next: Chunks['next']) {
+    Chunks.#blank ??= blankOf(Chunks, this);
     this.#scan = scan;
     this.next = next;
   }

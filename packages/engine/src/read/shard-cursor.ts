@@ -13,7 +13,7 @@
  * - The report tells of a file that it was read if the scan came to it, and that it was skipped if its statistics ruled it out,
  *   however far the scan got. Files behind the end of a scan that was left are neither.
  */
-import { arrayOf, type KeyInterval, keyInterval } from '@clortho/base';
+import { arrayOf, type Blank, blankOf, type KeyInterval, keyInterval } from '@clortho/base';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import {
   type BlockCursor,
@@ -59,6 +59,7 @@ const tierTimes = new WeakMap<readonly FileEntry[], TierTimes>();
 
 /** What to scan of a shard. Not a literal, for it lasts as long as the scan. */
 export class ShardRange implements FileCursors {
+  static #blank: Blank;
   readonly target: LookupTarget;
   readonly interval: KeyInterval;
   readonly reverse: boolean;
@@ -80,6 +81,7 @@ export class ShardRange implements FileCursors {
     report: PruneReport,
     turn?: Turn,
   ) {
+    ShardRange.#blank ??= blankOf(ShardRange, this);
     this.target = target;
     this.interval = interval;
     this.reverse = reverse === true;
@@ -155,6 +157,7 @@ export class ShardRange implements FileCursors {
 
 /** The sources of a scan of one shard. */
 export class ShardCursor {
+  static #blank: Blank;
   /** Whether only files of Current are read: then no key has more than one row. */
   readonly isCurrentOnly: boolean;
   #inputs = NO_INPUTS;
@@ -170,6 +173,7 @@ export class ShardCursor {
 
   /** The sources of a part of a range that have something above `floor`. With `pruning`, skips by statistics and counts into `report`. */
   constructor(range: ShardRange, interval: KeyInterval, floor: number) {
+    ShardCursor.#blank ??= blankOf(ShardCursor, this);
     const { target, report, pruning } = range;
     const { tables, family, files, time } = target;
     const above = Math.max(floor, expiredFloor(family, time));

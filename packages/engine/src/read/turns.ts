@@ -13,7 +13,7 @@
  *
  * The first call of a turn also finds out whether what is read was to be refreshed long ago.
  */
-import { type Clock, Rounds } from '@clortho/base';
+import { type Blank, blankOf, type Clock, Rounds } from '@clortho/base';
 import type { Turn } from '@clortho/sst';
 
 /** How long calls go on without a turn. A commit takes about ten, one after the other. */
@@ -42,11 +42,13 @@ const loops = new WeakMap<Clock, Loop>();
 
 /** A call that waits. */
 class Waiting {
+  static #blank: Blank;
   readonly keys: number;
   readonly resume: () => void;
   next: Waiting | undefined;
 
   constructor(keys: number, resume: () => void) {
+    Waiting.#blank ??= blankOf(Waiting, this);
     this.keys = Math.max(1, keys);
     this.resume = resume;
   }

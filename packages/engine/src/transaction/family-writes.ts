@@ -4,7 +4,7 @@
  *     keys       b     d           m         each with its effect
  *     deleted       [c ──── g)  [k ── p)     disjoint; the keys within were written later
  */
-import type { KeyInterval } from '@clortho/base';
+import { type Blank, blankOf, type KeyInterval } from '@clortho/base';
 import { keyOf, LAST_TEXT, textOf } from './key-text.ts';
 import { type Entry, Ordered } from './ordered.ts';
 
@@ -37,9 +37,15 @@ interface Range extends Entry {
 
 /** See the module. */
 export class FamilyWrites {
+  static #blank: Blank;
   #keys = new Ordered<WrittenKey>();
   #deleted = new Ordered<Range>();
   #writes = 0;
+
+  /** Nothing is written yet. */
+  constructor() {
+    FamilyWrites.#blank ??= blankOf(FamilyWrites, this);
+  }
 
   /** Whether no key was written, and no range deleted. */
   get isEmpty(): boolean {

@@ -8,7 +8,7 @@
  * Invariants:
  * - Operations are kept as they were given, copied: the commit parses them again, against the shards of that moment.
  */
-import { ClorthoError, compareBytes } from '@clortho/base';
+import { type Blank, blankOf, ClorthoError, compareBytes } from '@clortho/base';
 import { mergeValues } from '@clortho/compaction';
 import type { Operation, OwnBytes } from '../api.ts';
 import type { Family } from '../catalog/family.ts';
@@ -20,12 +20,14 @@ const SHORT_BYTES = 1024;
 
 /** The write set of one attempt. */
 export class PendingWrites {
+  static #blank: Blank;
   readonly #families = new Map<number, FamilyWrites>();
   readonly #operations: Operation[] = [];
   readonly #familyOf: (name: string | undefined) => Family;
 
   /** Creates an empty set; `familyOf` looks families up. */
   constructor(familyOf: (name: string | undefined) => Family) {
+    PendingWrites.#blank ??= blankOf(PendingWrites, this);
     this.#familyOf = familyOf;
   }
 

@@ -10,6 +10,8 @@
  *   on what it read.
  */
 import {
+  type Blank,
+  blankOf,
   ClorthoError,
   copyBytes,
   eachInSteps,
@@ -110,6 +112,7 @@ export class RangeRead {
 
 /** The read set of one attempt, all of one view. */
 export class ReadSet {
+  static #blank: Blank;
   /** A view in which all reads stand. */
   #view: StoreView;
   /** Rows that they have not seen may have expired as late as this. */
@@ -121,6 +124,7 @@ export class ReadSet {
 
   /** Creates the empty set of reads in `view`, at a time. */
   constructor(view: StoreView, time: number) {
+    ReadSet.#blank ??= blankOf(ReadSet, this);
     this.#view = view;
     this.#time = time;
   }

@@ -6,6 +6,8 @@
  * - Nothing of it is visible to others, or durable, before it commits.
  */
 import {
+  type Blank,
+  blankOf,
   type Clock,
   ClorthoError,
   compareBytes,
@@ -80,6 +82,7 @@ const KEYS_PER_STEP = 1000;
 
 /** Reads and writes that take effect together or not at all; see {@link Store.transact}. */
 export class Transaction {
+  static #blank: Blank;
   readonly #view: StoreView;
   readonly #reader: Reader;
   readonly #clock: Clock;
@@ -92,6 +95,7 @@ export class Transaction {
 
   /** Made by {@link Store.transact}. */
   constructor({ view, time, reader, clock, familyOf, check, signal }: Attempt) {
+    Transaction.#blank ??= blankOf(Transaction, this);
     this.#checkStore = check;
     this.#signal = signal;
     this.#view = view;

@@ -4,6 +4,7 @@
  * Invariants:
  * - Views are valid until the next call of the module. After one that may let the memory grow, {@link BlockWorkshop.look} comes first.
  */
+import { type Blank, blankOf } from '@clortho/base';
 import { type Assembly, type AssemblyFunctions, newAssembly } from './assembly.ts';
 
 /** Rows as they are to be stored. Bytes are views. */
@@ -40,6 +41,7 @@ const spare: Assembly[] = [];
 
 /** See the module. */
 export class BlockWorkshop {
+  static #blank: Blank;
   readonly functions: AssemblyFunctions;
   /** All of the memory. */
   bytes: Uint8Array = new Uint8Array(0);
@@ -49,6 +51,7 @@ export class BlockWorkshop {
   #isReleased = false;
 
   private constructor(assembly: Assembly) {
+    BlockWorkshop.#blank ??= blankOf(BlockWorkshop, this);
     this.#assembly = assembly;
     this.functions = assembly.functions;
   }

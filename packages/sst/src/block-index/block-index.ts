@@ -10,7 +10,7 @@
  * - Ordinals count the blocks of the file; `partitionOf(ordinal)` has the block at `ordinal - firstBlock`.
  * - Nothing here waits: everything is in memory.
  */
-import { compareSlices } from '@clortho/base';
+import { type Blank, blankOf, compareSlices } from '@clortho/base';
 import { integerAt } from '../column/integers.ts';
 import { compareKeysAt, keyStartAt } from '../column/keys.ts';
 import { countBefore } from '../column/search-keys.ts';
@@ -26,6 +26,7 @@ export type DecodePartition = (number: number) => IndexPartition;
 
 /** Finds blocks. */
 export class BlockIndex {
+  static #blank: Blank;
   /** How many data blocks the file has. */
   readonly blocks: number;
   /** The memory that the index holds once all of it is decoded, in bytes; estimated where it has a table. */
@@ -45,6 +46,7 @@ export class BlockIndex {
     decode: DecodePartition | undefined,
     name: string,
   ) {
+    BlockIndex.#blank ??= blankOf(BlockIndex, this);
     this.blocks = blocks;
     this.weight = weight;
     this.#partitions = [first];

@@ -82,7 +82,8 @@ export class Block implements Keys {
     this.#timestamp = timestamps.constant;
     this.#end = ends.constant;
     this.#kinds = kinds.values === undefined ? undefined : Uint8Array.from(kinds.values);
-    this.#kind = kinds.constant as RowKind;
+    // Constants of columns are doubles to V8, and the kind of every cursor would become one.
+    this.#kind = (kinds.constant | 0) as RowKind;
     this.#isPlain = isDistinct && isAll(kinds, PUT) && isAll(ends, NEVER);
     this.weight =
       OVERHEAD_BYTES +

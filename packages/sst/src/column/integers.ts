@@ -15,6 +15,7 @@
  * - Every number is a safe integer.
  * - The writer picks the smallest base and width: equal columns have equal bytes.
  */
+import { type Blank, blankOf } from '@clortho/base';
 import { checkAllocation, corruptSection, type Section, takeBytes } from '../section.ts';
 import type { ByteSink } from '../sink.ts';
 
@@ -92,6 +93,7 @@ export function decodeIntegers(
 
 /** A column that is left as it is stored, for whoever wants a few of its numbers. */
 export class StoredIntegers {
+  static #blank: Blank;
   /** How many bytes each number takes: 0 to 8. */
   readonly width: number;
   readonly #section: Section;
@@ -104,6 +106,7 @@ export class StoredIntegers {
    * @throws {ClorthoError} `CLORTHO_CORRUPT`.
    */
   constructor(section: Section, count: number) {
+    StoredIntegers.#blank ??= blankOf(StoredIntegers, this);
     const head = takeHead(section);
     this.#section = section;
     this.width = head & 15;

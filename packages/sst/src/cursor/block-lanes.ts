@@ -6,7 +6,7 @@
  *
  * Invariant: an input is entered when it is first looked at. Of a thousand, a few rows concern a few.
  */
-import { compareSlices } from '@clortho/base';
+import { type Blank, blankOf, compareSlices } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import { ROW, type Step } from '../row.ts';
 import type { BlockCursor } from './block-cursor.ts';
@@ -16,6 +16,7 @@ const NOT_ENTERED = -1;
 
 /** One lane per input; fields are arrays by input, for reading and, but for the rows, not for writing. */
 export class BlockLanes {
+  static #blank: Blank;
   readonly blocks: (Block | undefined)[];
   /** The row that each input has come to. */
   readonly rows: Int32Array;
@@ -34,6 +35,7 @@ export class BlockLanes {
 
   /** Creates lanes for the inputs of a merge; borrows what the merge knows of them. */
   constructor(cursors: readonly BlockCursor[], steps: readonly Step[], numbers: Float64Array, stem: KeyStem) {
+    BlockLanes.#blank ??= blankOf(BlockLanes, this);
     this.blocks = new Array<Block | undefined>(cursors.length).fill(undefined);
     this.rows = new Int32Array(cursors.length).fill(NOT_ENTERED);
     this.limits = new Int32Array(cursors.length);

@@ -19,7 +19,7 @@
  * have it: infinity. When the winner is beyond, so is everyone, and the tree is built again with a new stem. So it is
  * after a thousand rows or so, for keys may have come to share more.
  */
-import { allEnded, compareSlices, invariant, throwIfAborted } from '@clortho/base';
+import { allEnded, type Blank, blankOf, compareSlices, invariant, throwIfAborted } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import type { ChosenRows } from '../block/chosen-rows.ts';
 import { BLOCKED, END, ROW, type RowCursor, type RowKind, type Step } from '../row.ts';
@@ -47,6 +47,7 @@ const seekLast: Seek = (input) => input.seekLast();
 
 /** Merges sorted cursors; see {@link RowCursor} for the moves. The inputs must not be moved by others meanwhile. */
 export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCursor {
+  static #blank: Blank;
   bytesPassed = 0;
   readonly #cursors: readonly Input[];
   /** Where each input stands. */
@@ -76,6 +77,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
    * says so, a seek is BLOCKED, and {@link load} goes on with it after the wait.
    */
   constructor(inputs: readonly Input[], turn?: Turn) {
+    MergingCursor.#blank ??= blankOf(MergingCursor, this);
     const cursors = inputs.length > 0 ? inputs : [emptyCursor as Input];
     this.#cursors = cursors;
     this.#turn = turn;

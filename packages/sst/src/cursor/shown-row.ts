@@ -7,7 +7,7 @@ export class ShownRow implements RowPosition {
   keyBytes: Uint8Array = EMPTY_BYTES;
   keyStart = 0;
   keyEnd = 0;
-  timestamp = 0;
+  timestamp: number = NEVER;
   endTimestamp: number = NEVER;
   kind: RowKind = PUT;
   valueBytes: Uint8Array = EMPTY_BYTES;

@@ -1,5 +1,5 @@
 /** The hashes of the distinct keys of a file, gathered while it is written: eight bytes per key. */
-import { type Hash64, hashWords, unfilledMemory } from '@clortho/base';
+import { type Blank, blankOf, type Hash64, hashWords, unfilledMemory } from '@clortho/base';
 
 /** 64-bit hashes as pairs of 32-bit halves. */
 export interface HashPairs {
@@ -12,12 +12,14 @@ const HASHES_LEAST = 32;
 
 /** A growing list of hashes. */
 export class KeyHashes implements HashPairs {
+  static #blank: Blank;
   count = 0;
   halves: Uint32Array;
   readonly #hash: Hash64 = { low: 0, high: 0 };
 
   /** Begins without any, and with room for so many: what is not used takes no memory, and growing copies all. */
   constructor(expected = 0) {
+    KeyHashes.#blank ??= blankOf(KeyHashes, this);
     this.halves = new Uint32Array(unfilledMemory(8 * Math.max(HASHES_LEAST, expected)));
   }
 

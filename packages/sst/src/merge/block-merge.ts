@@ -11,7 +11,7 @@
  * Invariants:
  * - Views are valid until the next call.
  */
-import { ClorthoError } from '@clortho/base';
+import { type Blank, blankOf, ClorthoError } from '@clortho/base';
 import type { AssemblyFunctions } from '../assembly/assembly.ts';
 import { BlockWorkshop, type EncodedBlock } from '../assembly/block-workshop.ts';
 import type { Codec } from '../codec/codec.ts';
@@ -42,6 +42,7 @@ const UNBOUNDED = 0xffff_ffff;
 
 /** See the module. */
 export class BlockMerge {
+  static #blank: Blank;
   /** The lane that needs a block. */
   lane = 0;
   readonly #workshop: BlockWorkshop;
@@ -56,6 +57,7 @@ export class BlockMerge {
     options: BlockMergeOptions,
     deletes: FlatRangeDeletes | undefined,
   ) {
+    BlockMerge.#blank ??= blankOf(BlockMerge, this);
     const { lanes, blockBytes, codec, into, horizon, pins, versions = 0, windows = [0] } = options;
     const {
       ttl = Number.POSITIVE_INFINITY,

@@ -7,7 +7,7 @@
  * - A block that is cached is not replaced by a second copy: others may hold the first for as long as the cache has it.
  * - A cached block does not keep alive more memory than it weighs.
  */
-import { abortable, copyBytes, Flight, throwIfAborted } from '@clortho/base';
+import { abortable, type Blank, blankOf, copyBytes, Flight, throwIfAborted } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import { decodeBlock } from '../block/decode-block.ts';
 import { pickVersions } from '../block/pick-versions.ts';
@@ -36,6 +36,7 @@ export type OnLoaded = (bytes: number, ordinal: number) => unknown;
 
 /** Loads and decodes the blocks of one file. */
 export class BlockReader {
+  static #blank: Blank;
   readonly #tail: Tail;
   readonly #name: string;
   readonly #source: SstSource | undefined;
@@ -60,6 +61,7 @@ export class BlockReader {
     name: string,
     readAheadBytesMax: number,
   ) {
+    BlockReader.#blank ??= blankOf(BlockReader, this);
     this.readAheadBytesMax = readAheadBytesMax;
     this.#tail = tail;
     this.#name = name;

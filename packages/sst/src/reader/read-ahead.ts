@@ -21,7 +21,7 @@
  * - A block of a growing stretch enters the cache when the cursor comes to it, decoded once.
  * - A cursor that is done keeps no stretch alive.
  */
-import { EMPTY_BYTES } from '@clortho/base';
+import { type Blank, blankOf, EMPTY_BYTES } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import type { BlockIndex } from '../block-index/block-index.ts';
@@ -49,6 +49,7 @@ type IsWanted = (ordinal: number) => boolean;
 
 /** The stretches of one cursor. */
 export class ReadAhead {
+  static #blank: Blank;
   /** How much its growing stretches have together at most; one has half of it at most. */
   bytesMax: number = Number.POSITIVE_INFINITY;
   /** About how many blocks the next stretch has if it begins anew; the one after it has one. */
@@ -94,6 +95,7 @@ export class ReadAhead {
     blocks: BlockReader,
     { readAheadBytes = 0, memory, needed, skips }: SstCursorOptions,
   ) {
+    ReadAhead.#blank ??= blankOf(ReadAhead, this);
     this.#index = index;
     this.#blocks = blocks;
     this.#bytesFixed = readAheadBytes;

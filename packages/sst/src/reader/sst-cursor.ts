@@ -21,7 +21,15 @@
  * - After {@link END} the cursor stands before the first or after the last row: a move the other way comes back.
  * - A load that a move or a release has overtaken moves nothing.
  */
-import { ClorthoError, EMPTY_BYTES, type KeyInterval, systemClock, throwIfAborted } from '@clortho/base';
+import {
+  type Blank,
+  blankOf,
+  ClorthoError,
+  EMPTY_BYTES,
+  type KeyInterval,
+  systemClock,
+  throwIfAborted,
+} from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import { nextNeeded, previousNeeded } from '../block/versions.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
@@ -51,10 +59,11 @@ type Wish = typeof FIRST | typeof LAST | typeof LOWER_BOUND | typeof BEFORE;
 
 /** Walks the rows of one file; see {@link BlockCursor} for the moves. */
 export class SstCursor implements BlockCursor {
+  static #blank: Blank;
   keyBytes: Uint8Array = EMPTY_BYTES;
   keyStart = 0;
   keyEnd = 0;
-  timestamp = 0;
+  timestamp: number = NEVER;
   endTimestamp: number = NEVER;
   kind: RowKind = PUT;
   valueBytes: Uint8Array = EMPTY_BYTES;
@@ -103,7 +112,7 @@ export class SstCursor implements BlockCursor {
   #wish: Wish = FIRST;
   #wishOrdinal = -1;
   #wishKey: Uint8Array = EMPTY_BYTES;
-  #wishTimestamp = 0;
+  #wishTimestamp: number = NEVER;
   #wishRows = 1;
   /** Which way it came into a block last, or wants to. */
   #direction: 1 | -1 = 1;
@@ -123,6 +132,7 @@ export class SstCursor implements BlockCursor {
     pool: SstCursor[] | undefined,
     poolMax: number,
   ) {
+    SstCursor.#blank ??= blankOf(SstCursor, this);
     this.#index = index;
     this.#blocks = blocks;
     this.#statistics = statistics;

@@ -7,7 +7,15 @@
  * - The file is immutable, so everything here may be used by any number of callers at the same time.
  */
 import type { FileHandle } from 'node:fs/promises';
-import { ClorthoError, copyBytes, type Hash64, hashBytes, isClorthoError } from '@clortho/base';
+import {
+  type Blank,
+  blankOf,
+  ClorthoError,
+  copyBytes,
+  type Hash64,
+  hashBytes,
+  isClorthoError,
+} from '@clortho/base';
 import { checkAsOf, checkBytes } from '../arguments.ts';
 import type { CollectorDefinition, Statistics } from '../collector/collector.ts';
 import { integerAt } from '../column/integers.ts';
@@ -95,6 +103,7 @@ const keyHash: Hash64 = { low: 0, high: 0 };
 
 /** One open file. There is nothing to close: whoever owns the source closes that. */
 export class Sst {
+  static #blank: Blank;
   /** The facts of the file as its writer stated them; timestamps are 0 where the file stores none. */
   readonly summary: SstSummary;
   /** The memory that the open file holds besides blocks, in bytes; {@link rangeDeletes}, `get`, `peek` and `scan` add some 400 for each range delete. */
@@ -107,6 +116,7 @@ export class Sst {
   #rangeDeleteIndex: RangeDeleteIndex | undefined;
 
   private constructor(tailBytes: Uint8Array, bytes: FileBytes, options: SstOpenOptions) {
+    Sst.#blank ??= blankOf(Sst, this);
     const {
       size,
       name = 'sst',

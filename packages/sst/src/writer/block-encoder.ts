@@ -6,7 +6,7 @@
  *
  * For files without timestamps and collectors. What comes out are the bytes that {@link SstWriter.append} makes of the same rows.
  */
-import { ClorthoError } from '@clortho/base';
+import { type Blank, blankOf, ClorthoError } from '@clortho/base';
 import { BlockWorkshop, ENCODED_BLOCK_BYTES_MAX, type EncodedBlock } from '../assembly/block-workshop.ts';
 import type { CodecName } from '../codec/codec.ts';
 
@@ -31,12 +31,14 @@ const BYTES_PER_SLICE = 17;
 
 /** See the module. */
 export class BlockEncoder {
+  static #blank: Blank;
   #workshop: BlockWorkshop | undefined;
   readonly #count: number;
   /** Where the order goes, and its kinds behind it. */
   readonly #orderAt: number;
 
   private constructor(workshop: BlockWorkshop, slices: RowSlices, options: BlockEncoderOptions) {
+    BlockEncoder.#blank ??= blankOf(BlockEncoder, this);
     const { bytes, keyStarts, keyEnds, valueEnds } = slices;
     const count = keyStarts.length;
     const at = workshop.functions.beginSlices(

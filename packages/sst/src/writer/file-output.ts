@@ -4,7 +4,7 @@
  *
  *     append(a) append(b) append(c)      [ a b . ] [ c . . . . . ]      take() ──► a b, c
  */
-import { unfilledMemory } from '@clortho/base';
+import { type Blank, blankOf, unfilledMemory } from '@clortho/base';
 import type { SparePieces } from './spare-pieces.ts';
 
 const FIRST_BYTES = 4096;
@@ -18,6 +18,7 @@ const MAPPED_BYTES = 34 * 1024 * 1024;
 
 /** See the module. */
 export class FileOutput {
+  static #blank: Blank;
   /** How many bytes were appended in all. */
   length = 0;
   readonly #expectedBytes: number;
@@ -29,6 +30,7 @@ export class FileOutput {
 
   /** Begins with nothing; the first piece has room for `expectedBytes`, out of `spare` if it has such a one. */
   constructor(expectedBytes = 0, spare?: SparePieces) {
+    FileOutput.#blank ??= blankOf(FileOutput, this);
     this.#expectedBytes = expectedBytes;
     this.#spare = spare;
   }

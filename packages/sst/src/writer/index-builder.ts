@@ -5,7 +5,7 @@
  * - A file whose entries fit one partition has no table: that partition is its index.
  * - No partition is cut before it has more bytes than the keys in the table: long keys would make a table that no reader allows.
  */
-import { copyBytes } from '@clortho/base';
+import { type Blank, blankOf, copyBytes } from '@clortho/base';
 import { encodeIndexPartition } from '../block-index/index-partition.ts';
 import { encodePartitionTable, type PartitionEntry } from '../block-index/partition-table.ts';
 import type { Codec } from '../codec/codec.ts';
@@ -34,6 +34,7 @@ export interface BlockRows {
 
 /** Gathers index columns, and the least and greatest times over all blocks. */
 export class IndexBuilder {
+  static #blank: Blank;
   blocks = 0;
   minTimestamp: number = Number.POSITIVE_INFINITY;
   maxTimestamp: number = Number.NEGATIVE_INFINITY;
@@ -57,6 +58,7 @@ export class IndexBuilder {
 
   /** Creates an empty index with statistics of so many collectors, in partitions of about `partitionBytes`. */
   constructor(collectors: number, codec: Codec, partitionBytes: number) {
+    IndexBuilder.#blank ??= blankOf(IndexBuilder, this);
     this.#codec = codec;
     this.#partitionBytes = partitionBytes;
     this.#statistics = emptyColumns(collectors);

@@ -15,6 +15,8 @@
  */
 import {
   allSteps,
+  type Blank,
+  blankOf,
   ClorthoError,
   compareBytes,
   compareSlices,
@@ -92,6 +94,7 @@ const SPARE_BYTES_MAX = 256 * 1024;
 
 /** Writes one file. Not to be shared between callers that interleave. */
 export class SstWriter {
+  static #blank: Blank;
   readonly #options: ResolvedWriterOptions;
   readonly #builder: BlockBuilder = spareBuilders.pop() ?? new BlockBuilder();
   readonly #index: IndexBuilder;
@@ -106,7 +109,7 @@ export class SstWriter {
   #finished = false;
   /** The last row of the blocks before the one in progress. */
   #lastKey: Uint8Array | undefined;
-  #lastTimestamp = 0;
+  #lastTimestamp: number = NEVER;
   #firstKey: Uint8Array | undefined;
   #rows = 0;
   #deletes = 0;
@@ -119,6 +122,7 @@ export class SstWriter {
    * @throws {ClorthoError} `CLORTHO_INVALID` for options out of bounds, `CLORTHO_UNSUPPORTED` for a codec of an unknown name.
    */
   constructor(options: SstWriterOptions = {}) {
+    SstWriter.#blank ??= blankOf(SstWriter, this);
     this.#options = resolveWriterOptions(options);
     this.#output = new FileOutput(this.#options.expectedBytes, this.#options.spare);
     const keys = Math.floor(this.#options.expectedBytes / BYTES_PER_KEY);
