@@ -1,5 +1,6 @@
 /** `pnpm bench:turns`: what a change gains, to a few hundredths, on a machine whose speed changes by a third. */
 import { resolve } from 'node:path';
+import { systemClock } from '@clortho/base';
 import { whyNotLoaded } from '../peers/load-peer.ts';
 import { CLORTHO, type Peer, peerNamed } from '../peers/peers.ts';
 import { Processes, takesPart } from '../peers/processes.ts';
@@ -28,6 +29,7 @@ const USAGE = `pnpm bench:turns: this checkout against others, in processes that
   --rounds N     9, after one that does not count
   --entries N    1,000,000
   --seconds S    of a round, for each store, 1.5
+  --rest S       in which all stores rest before each round, none; after 10, V8 has shrunk its heap
   --seed S       what rows are drawn from`;
 
 const options = givenOptions(USAGE, {
@@ -37,6 +39,7 @@ const options = givenOptions(USAGE, {
     rounds: { type: 'string', default: '9' },
     entries: { type: 'string', default: '1000000' },
     seconds: { type: 'string', default: '1.5' },
+    rest: { type: 'string' },
     seed: { type: 'string', default: '1' },
   },
 });
@@ -49,6 +52,7 @@ const stores = await storesNamed(
 );
 const rounds = positive('rounds', options.rounds);
 if (rounds < 2) refuse(`--rounds is 2 at least: ${rounds}`);
+const restMs = options.rest === undefined ? 0 : 1000 * positive('rest', options.rest);
 const plan = {
   entries: positive('entries', options.entries),
   seed: positive('seed', options.seed),
@@ -100,6 +104,7 @@ async function measure(
   const taken: (Sample | undefined)[][] = [];
   for (let round = 0; round <= rounds; round += 1) {
     progress.begin(`${workload}: round ${round} of ${rounds}`);
+    if (round > 0) await systemClock.sleep(restMs);
     const all = await roundInTurns([...subjects.values()], workload, round);
     if (round > 0) taken.push(all.map(whileRunning));
   }
