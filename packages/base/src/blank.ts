@@ -37,7 +37,7 @@ const making = new Map<Class, Blank>();
 
 /**
  * Returns a blank of a class, whose constructor calls this before anything else; `object` is its `this`. The class is constructed once more up to that call, with
- * empty objects for its parameters. What the initializers of its fields make then is kept for good, so they take nothing of a caller and nothing large.
+ * empty objects for its parameters. What the initializers of its fields make then is kept for good, so they make nothing large, and nothing that has to do with a caller, as a promise has.
  *
  * @throws What those initializers throw.
  */

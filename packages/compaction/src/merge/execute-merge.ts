@@ -129,7 +129,7 @@ class MergeRun {
   readonly #io: MergeIo;
   readonly #options: MergeRunOptions;
   readonly #spare: SparePieces;
-  #emitted: Promise<void> = Promise.resolve();
+  #emitted: Promise<void>;
 
   constructor(job: MergeJob, io: MergeIo, options: MergeRunOptions, spare: SparePieces) {
     MergeRun.#blank ??= blankOf(MergeRun, this);
@@ -137,6 +137,7 @@ class MergeRun {
     this.#io = io;
     this.#options = options;
     this.#spare = spare;
+    this.#emitted = Promise.resolve();
   }
 
   /** Hands on an output once the one before is where it belongs; the merge goes on meanwhile. */
