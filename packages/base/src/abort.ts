@@ -96,7 +96,7 @@ class Wait<T> {
   caller: Caller<T> | undefined;
 
   constructor() {
-    Wait.#blank ??= blankOf(Wait, this);
+    if (!Wait.#blank) Wait.#blank = blankOf(Wait, this);
   }
 }
 
@@ -114,7 +114,7 @@ class Caller<T> {
     signal: AbortSignal,
     onAbort: () => void,
   ) {
-    Caller.#blank ??= blankOf(Caller, this);
+    if (!Caller.#blank) Caller.#blank = blankOf(Caller, this);
     this.resolve = resolve;
     this.reject = reject;
     this.signal = signal;

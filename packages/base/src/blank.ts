@@ -11,7 +11,7 @@
  *     class Scan {
  *       static #blank: Blank;
  *       constructor(options) {
- *         Scan.#blank ??= blankOf(Scan, this);
+ *         if (!Scan.#blank) Scan.#blank = blankOf(Scan, this);
  *
  * A field for timestamps begins as one, not as 0: for its first number that is no small integer V8 makes a new shape, and the blank keeps the old one.
  * Each class asks for itself. A function that asked for all of them would see many shapes, and be given every object: short scans took a tenth longer.

@@ -33,7 +33,7 @@ export class Flight<T> {
 
   /** Begins `work`, which must not throw at once. Unless its first callers `mayLeave`, nothing ends it. */
   constructor(mayLeave: boolean, work: (signal: AbortSignal | undefined) => Promise<T>) {
-    Flight.#blank ??= blankOf(Flight, this);
+    if (!Flight.#blank) Flight.#blank = blankOf(Flight, this);
     this.#stop = mayLeave ? new AbortController() : undefined;
     this.outcome = work(this.#stop?.signal);
     // Whoever waits is told; where all have left, nobody is concerned.

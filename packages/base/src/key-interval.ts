@@ -21,7 +21,7 @@ class Interval implements KeyInterval {
   readonly end: Uint8Array | undefined;
 
   constructor(start: Uint8Array, end: Uint8Array | undefined) {
-    Interval.#blank ??= blankOf(Interval, this);
+    if (!Interval.#blank) Interval.#blank = blankOf(Interval, this);
     this.start = start;
     this.end = end;
   }

@@ -35,7 +35,7 @@ export class Pace {
 
   /** Begins to measure; the clock is read once per `stepsPerLook` steps. */
   constructor(clock: Clock, stepsPerLook: number, sliceMs: number = SLICE_MS) {
-    Pace.#blank ??= blankOf(Pace, this);
+    if (!Pace.#blank) Pace.#blank = blankOf(Pace, this);
     this.#clock = clock;
     this.#loop = loopOf(clock);
     this.#stepsPerLook = stepsPerLook;

@@ -21,7 +21,7 @@ class Link<T> {
   behind: Link<T> | undefined;
 
   constructor(wish: T, admit: () => void) {
-    Link.#blank ??= blankOf(Link, this);
+    if (!Link.#blank) Link.#blank = blankOf(Link, this);
     this.wish = wish;
     this.admit = admit;
   }

@@ -8,7 +8,7 @@ it('a constructor runs once for each object, and the initializers of its fields 
     readonly place = calls.push('field');
     readonly name: string;
     constructor({ name }: { name: string }) {
-      Named.#blank ??= blankOf(Named, this);
+      if (!Named.#blank) Named.#blank = blankOf(Named, this);
       this.name = name;
       calls.push(name);
     }
@@ -24,7 +24,7 @@ it('a class that extends one is not constructed for it', () => {
     static #blank: Blank;
     count = 0;
     constructor() {
-      Base.#blank ??= blankOf(Base, this);
+      if (!Base.#blank) Base.#blank = blankOf(Base, this);
     }
   }
   class Theirs extends Base {
@@ -48,7 +48,7 @@ it('what an initializer throws for a blank is thrown, and the next object tries 
     static #blank: Blank;
     readonly number = make();
     constructor() {
-      Large.#blank ??= blankOf(Large, this);
+      if (!Large.#blank) Large.#blank = blankOf(Large, this);
     }
   }
   expect(() => new Large()).toThrow(RangeError);

@@ -17,7 +17,7 @@ export class FieldReader {
 
   /** Reads `value`, which must be an array of `count` fields; `name` is for messages. */
   constructor(value: unknown, count: number, name: string) {
-    FieldReader.#blank ??= blankOf(FieldReader, this);
+    if (!FieldReader.#blank) FieldReader.#blank = blankOf(FieldReader, this);
     if (!Array.isArray(value) || value.length !== count) {
       throw corruptField(name, `an array of ${count} fields`, value);
     }

@@ -132,7 +132,7 @@ class MergeRun {
   #emitted: Promise<void>;
 
   constructor(job: MergeJob, io: MergeIo, options: MergeRunOptions, spare: SparePieces) {
-    MergeRun.#blank ??= blankOf(MergeRun, this);
+    if (!MergeRun.#blank) MergeRun.#blank = blankOf(MergeRun, this);
     this.#rowsTotal = job.plan.inputs.reduce((sum, file) => sum + file.rows, 0);
     this.#io = io;
     this.#options = options;

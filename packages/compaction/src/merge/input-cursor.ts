@@ -58,7 +58,7 @@ export class InputCursor implements BlockCursor {
 
   /** Reads `inputs` in pieces of about `readAheadBytes`, and decodes them into `memory`. */
   constructor(inputs: readonly Input[], readAheadBytes: number, memory: WorkMemory) {
-    InputCursor.#blank ??= blankOf(InputCursor, this);
+    if (!InputCursor.#blank) InputCursor.#blank = blankOf(InputCursor, this);
     this.#inputs = inputs;
     this.#readAheadBytes = readAheadBytes;
     this.#memory = memory;

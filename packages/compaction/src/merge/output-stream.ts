@@ -94,7 +94,7 @@ export class OutputStream implements CurrentSink {
 
   /** Creates a stream without files. */
   constructor(settings: StreamSettings, identity: StreamIdentity) {
-    OutputStream.#blank ??= blankOf(OutputStream, this);
+    if (!OutputStream.#blank) OutputStream.#blank = blankOf(OutputStream, this);
     this.#settings = settings;
     this.#identity = identity;
     this.#rangeDeleteFences = rangeDeleteFences(identity.rangeDeletes, settings.targetFileBytes).reverse();

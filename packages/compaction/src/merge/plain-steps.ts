@@ -50,7 +50,7 @@ export class PlainSteps implements MergeSteps {
     outputs: MergeOutputs,
     windows: readonly number[],
   ) {
-    PlainSteps.#blank ??= blankOf(PlainSteps, this);
+    if (!PlainSteps.#blank) PlainSteps.#blank = blankOf(PlainSteps, this);
     this.#merge = merge;
     this.#lanes = lanes;
     this.#outputs = outputs;
@@ -170,7 +170,7 @@ class Lane {
   #close: (() => void) | undefined;
 
   constructor(inputs: readonly Input[], readAheadBytes: number) {
-    Lane.#blank ??= blankOf(Lane, this);
+    if (!Lane.#blank) Lane.#blank = blankOf(Lane, this);
     this.#inputs = inputs;
     this.#readAheadBytes = readAheadBytes;
   }

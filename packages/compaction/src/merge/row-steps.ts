@@ -29,7 +29,7 @@ export class RowSteps implements MergeSteps {
 
   /** Begins with the first row. */
   constructor(cursor: MergingCursor<InputCursor>, outputs: MergeOutputs) {
-    RowSteps.#blank ??= blankOf(RowSteps, this);
+    if (!RowSteps.#blank) RowSteps.#blank = blankOf(RowSteps, this);
     this.#cursor = cursor;
     this.#outputs = outputs;
     this.#step = cursor.seekFirst();

@@ -35,7 +35,7 @@ class PutEntry implements HistoryEntry {
   readonly #values: LifeValues;
 
   constructor(life: Life, values: LifeValues) {
-    PutEntry.#blank ??= blankOf(PutEntry, this);
+    if (!PutEntry.#blank) PutEntry.#blank = blankOf(PutEntry, this);
     this.timestamp = life.timestamp;
     this.#life = life;
     this.#values = values;

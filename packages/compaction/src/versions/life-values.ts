@@ -32,7 +32,7 @@ export class LifeValues {
 
   /** Creates it for the lives of `group`. */
   constructor(group: VersionGroup, operator: MergeOperator | undefined) {
-    LifeValues.#blank ??= blankOf(LifeValues, this);
+    if (!LifeValues.#blank) LifeValues.#blank = blankOf(LifeValues, this);
     this.#group = group;
     this.#operator = operator;
   }

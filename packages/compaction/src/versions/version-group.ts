@@ -36,7 +36,7 @@ export class VersionGroup {
 
   /** Begins without a key. */
   constructor() {
-    VersionGroup.#blank ??= blankOf(VersionGroup, this);
+    if (!VersionGroup.#blank) VersionGroup.#blank = blankOf(VersionGroup, this);
   }
 
   /** Forgets the key and its versions, and lets go of their blocks. */

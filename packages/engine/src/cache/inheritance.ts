@@ -40,7 +40,7 @@ export class Inheritance {
 
   /** Looks at the cache whenever it is asked. */
   constructor(tables: Tables, inputs: readonly CompactionFile[]) {
-    Inheritance.#blank ??= blankOf(Inheritance, this);
+    if (!Inheritance.#blank) Inheritance.#blank = blankOf(Inheritance, this);
     this.#tables = tables;
     this.#inputs = inputs;
     this.#runs = runsOf(inputs);

@@ -82,7 +82,7 @@ export class Succession {
 
   /** Begins the succession of the inputs of a merge. */
   constructor(context: SuccessionContext, inputs: readonly CompactionFile[]) {
-    Succession.#blank ??= blankOf(Succession, this);
+    if (!Succession.#blank) Succession.#blank = blankOf(Succession, this);
     this.#context = context;
     this.#tables = context.tables;
     this.#inputs = inputs;

@@ -53,7 +53,7 @@ class Parts {
   to = 0;
 
   constructor() {
-    Parts.#blank ??= blankOf(Parts, this);
+    if (!Parts.#blank) Parts.#blank = blankOf(Parts, this);
   }
 
   add(part: FamilyOperations): void {

@@ -36,7 +36,7 @@ export class GroupKeys {
 
   /** Has no batch yet. */
   constructor() {
-    GroupKeys.#blank ??= blankOf(GroupKeys, this);
+    if (!GroupKeys.#blank) GroupKeys.#blank = blankOf(GroupKeys, this);
   }
 
   /** Adds the next batch, if it may join those before, and tells whether it has. The first always does. After a no, no other is asked about. */

@@ -45,7 +45,7 @@ export class Pending implements CommitRequest {
 
   /** `resolve` and `reject` tell its caller. */
   constructor(request: CommitRequest, resolve: Pending['resolve'], reject: Pending['reject']) {
-    Pending.#blank ??= blankOf(Pending, this);
+    if (!Pending.#blank) Pending.#blank = blankOf(Pending, this);
     this.context = callersContext();
     this.batch = request.batch;
     this.timestamp = request.timestamp;

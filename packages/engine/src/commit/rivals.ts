@@ -26,7 +26,7 @@ export class Claim {
 
   /** Looks through the keys of the batch. */
   constructor(batch: ParsedBatch) {
-    Claim.#blank ??= blankOf(Claim, this);
+    if (!Claim.#blank) Claim.#blank = blankOf(Claim, this);
     this.#first = batch.expectations[0] as Expectation;
     this.#leavesRow = this.#first.family.record.filter === undefined && putsLast(batch, this.#first);
   }

@@ -34,7 +34,7 @@ export class WrittenPlaces {
 
   /** Knows of no queue yet. */
   constructor() {
-    WrittenPlaces.#blank ??= blankOf(WrittenPlaces, this);
+    if (!WrittenPlaces.#blank) WrittenPlaces.#blank = blankOf(WrittenPlaces, this);
   }
 
   /** Takes in what is new in the queue, or all of it if it is another queue or map. */

@@ -98,7 +98,7 @@ class BatchParser implements ParsedBatch {
   #names: Set<string> | undefined;
 
   constructor(operations: number, familyOf: (name: string | undefined) => Family, memory: BatchMemory) {
-    BatchParser.#blank ??= blankOf(BatchParser, this);
+    if (!BatchParser.#blank) BatchParser.#blank = blankOf(BatchParser, this);
     this.operations = operations;
     this.#familyOf = familyOf;
     this.#memory = memory;

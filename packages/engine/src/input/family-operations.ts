@@ -59,7 +59,7 @@ export class OperationsBuilder implements FamilyOperations {
 
   /** Begins without operations; `count` and `bytes` are how many there will be, as far as anybody knows. */
   constructor(family: Family, count: number, bytes: number, memory: BatchMemory) {
-    OperationsBuilder.#blank ??= blankOf(OperationsBuilder, this);
+    if (!OperationsBuilder.#blank) OperationsBuilder.#blank = blankOf(OperationsBuilder, this);
     this.family = family;
     const room = Math.min(bytes, FIRST_BYTES_MAX);
     this.end = memory.reserve(room);

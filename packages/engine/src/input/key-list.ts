@@ -20,7 +20,7 @@ export class KeyList implements Iterable<Uint8Array> {
    * @throws {ClorthoError} `CLORTHO_INVALID` as {@link keyBytes} does.
    */
   constructor(keys: readonly Bytes[]) {
-    KeyList.#blank ??= blankOf(KeyList, this);
+    if (!KeyList.#blank) KeyList.#blank = blankOf(KeyList, this);
     this.length = keys.length;
     this.#lengths = new Uint32Array(keys.length);
     let piece = new Uint8Array(0);

@@ -66,7 +66,7 @@ export class OwnedRead implements ReadOptions {
 
   /** Copies them; throws as {@link ownedToken} does. */
   constructor(options: ReadOptions) {
-    OwnedRead.#blank ??= blankOf(OwnedRead, this);
+    if (!OwnedRead.#blank) OwnedRead.#blank = blankOf(OwnedRead, this);
     this.family = options.family;
     this.asOf = ownedTime(options.asOf);
     this.atLeast = ownedToken(options.atLeast);
@@ -88,7 +88,7 @@ class OwnedScan extends OwnedRead implements ScanOptions {
 
   constructor(options: ScanOptions) {
     super(options);
-    OwnedScan.#blank ??= blankOf(OwnedScan, this);
+    if (!OwnedScan.#blank) OwnedScan.#blank = blankOf(OwnedScan, this);
     this.gte = owned(options.gte);
     this.gt = owned(options.gt);
     this.lte = owned(options.lte);

@@ -32,7 +32,7 @@ export class ChunkMemory {
 
   /** Creates it without any memory. */
   constructor(reuse: boolean) {
-    ChunkMemory.#blank ??= blankOf(ChunkMemory, this);
+    if (!ChunkMemory.#blank) ChunkMemory.#blank = blankOf(ChunkMemory, this);
     this.#reuse = reuse;
   }
 

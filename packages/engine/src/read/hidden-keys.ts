@@ -57,7 +57,7 @@ export class HiddenKeys {
 
   /** There are none yet. */
   constructor(gaps: KnownGaps, range: ShardRange) {
-    HiddenKeys.#blank ??= blankOf(HiddenKeys, this);
+    if (!HiddenKeys.#blank) HiddenKeys.#blank = blankOf(HiddenKeys, this);
     this.#gaps = gaps;
     this.#range = range;
   }

@@ -10,7 +10,7 @@ export class KeyHashes {
 
   /** Has room for so many keys. */
   constructor(count: number) {
-    KeyHashes.#blank ??= blankOf(KeyHashes, this);
+    if (!KeyHashes.#blank) KeyHashes.#blank = blankOf(KeyHashes, this);
     this.halves = new Int32Array(2 * count);
   }
 

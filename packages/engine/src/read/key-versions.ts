@@ -74,7 +74,7 @@ export class KeyVersions {
     turn: Turn | undefined,
     isEager = false,
   ) {
-    KeyVersions.#blank ??= blankOf(KeyVersions, this);
+    if (!KeyVersions.#blank) KeyVersions.#blank = blankOf(KeyVersions, this);
     this.#tables = tables;
     this.#left = files.toSorted((left, right) => right.maxTimestamp - left.maxTimestamp).reverse();
     this.#key = key;

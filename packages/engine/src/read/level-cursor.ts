@@ -76,7 +76,7 @@ export class LevelCursor extends ShownRow implements BlockCursor {
   /** `files` are in key order and disjoint. `counts` grows as files are left. */
   constructor(tables: Tables, files: readonly FileEntry[], counts: BlockCounts, cursors: FileCursors) {
     super();
-    LevelCursor.#blank ??= blankOf(LevelCursor, this);
+    if (!LevelCursor.#blank) LevelCursor.#blank = blankOf(LevelCursor, this);
     this.#tables = tables;
     this.#files = files;
     this.#counts = counts;

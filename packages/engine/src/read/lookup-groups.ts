@@ -31,7 +31,7 @@ export class Running {
 
   /** Looks for nothing yet. */
   constructor() {
-    Running.#blank ??= blankOf(Running, this);
+    if (!Running.#blank) Running.#blank = blankOf(Running, this);
   }
 }
 

@@ -58,7 +58,7 @@ export class LookupTarget {
     time: ReadTime,
     known?: KnownRows,
   ) {
-    LookupTarget.#blank ??= blankOf(LookupTarget, this);
+    if (!LookupTarget.#blank) LookupTarget.#blank = blankOf(LookupTarget, this);
     this.tables = store.tables;
     this.folds = store.folds;
     this.family = family;

@@ -73,7 +73,7 @@ export class Lookups<T> {
     { turns, clock }: { readonly turns: Turns; readonly clock: Clock },
     signal: AbortSignal | undefined,
   ) {
-    Lookups.#blank ??= blankOf(Lookups, this);
+    if (!Lookups.#blank) Lookups.#blank = blankOf(Lookups, this);
     this.#values = values;
     this.#conclude = conclude;
     this.#turns = turns;

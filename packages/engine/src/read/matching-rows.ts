@@ -82,7 +82,7 @@ export class MatchingRows {
 
   /** There are none yet. */
   constructor(context: MatchContext, prune: Prune, signal: AbortSignal | undefined) {
-    MatchingRows.#blank ??= blankOf(MatchingRows, this);
+    if (!MatchingRows.#blank) MatchingRows.#blank = blankOf(MatchingRows, this);
     this.#context = context;
     this.#prune = prune;
     this.#signal = signal;

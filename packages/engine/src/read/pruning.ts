@@ -53,7 +53,7 @@ export class Pruning {
 
   /** Nothing was skipped yet. `turn` is asked among the blocks that are. */
   constructor(mayMatch: MayMatch, collectors: readonly CollectorDefinition[], reverse: boolean, turn?: Turn) {
-    Pruning.#blank ??= blankOf(Pruning, this);
+    if (!Pruning.#blank) Pruning.#blank = blankOf(Pruning, this);
     this.#mayMatch = mayMatch;
     this.#collectors = collectors;
     this.#reverse = reverse;

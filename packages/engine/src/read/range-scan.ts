@@ -84,7 +84,7 @@ export class ReadStart {
 
   /** Of the newest state, unless a time is given. */
   constructor(view: StoreView, timestamp?: number) {
-    ReadStart.#blank ??= blankOf(ReadStart, this);
+    if (!ReadStart.#blank) ReadStart.#blank = blankOf(ReadStart, this);
     this.view = view;
     this.timestamp = timestamp;
   }
@@ -144,7 +144,7 @@ export class RangeScan {
     range: KeyInterval,
     options: RangeScanOptions,
   ) {
-    RangeScan.#blank ??= blankOf(RangeScan, this);
+    if (!RangeScan.#blank) RangeScan.#blank = blankOf(RangeScan, this);
     checkOrder(options);
     const limit = options.limit === undefined ? undefined : Math.ceil(options.limit);
     const { time, clock } = context;

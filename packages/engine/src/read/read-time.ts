@@ -23,7 +23,7 @@ export class ReadTime {
 
   /** See the fields. */
   constructor(asOf: number, expiryAt: number, latest: boolean) {
-    ReadTime.#blank ??= blankOf(ReadTime, this);
+    if (!ReadTime.#blank) ReadTime.#blank = blankOf(ReadTime, this);
     this.asOf = asOf;
     this.expiryAt = expiryAt;
     this.latest = latest;

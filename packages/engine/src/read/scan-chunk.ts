@@ -32,7 +32,7 @@ export class ScanChunk {
 
   /** Made by scans: columns to fill, in one piece of memory. Five would take longer to come by than a few rows to copy. */
   constructor(rows: number, keyBytes: number, valueBytes: number, source?: ChunkMemory) {
-    ScanChunk.#blank ??= blankOf(ScanChunk, this);
+    if (!ScanChunk.#blank) ScanChunk.#blank = blankOf(ScanChunk, this);
     const startBytes = (rows + 1) * Uint32Array.BYTES_PER_ELEMENT;
     const timestampBytes = rows * Float64Array.BYTES_PER_ELEMENT;
     const bytes = timestampBytes + 2 * startBytes + keyBytes + valueBytes;

@@ -67,7 +67,7 @@ export class ScanLeg {
 
   /** Moves to the first row of `interval`, which is within that of `range`, or is blocked on the way. */
   constructor(range: ShardRange, interval: KeyInterval, floor: number) {
-    ScanLeg.#blank ??= blankOf(ScanLeg, this);
+    if (!ScanLeg.#blank) ScanLeg.#blank = blankOf(ScanLeg, this);
     this.interval = interval;
     this.floor = floor;
     this.sources = new ShardCursor(range, interval, floor);

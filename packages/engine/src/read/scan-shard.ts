@@ -59,7 +59,7 @@ export class ShardScan {
 
   /** Begins a scan; whatever it needs to have loaded, the first fill is blocked on. */
   constructor(range: ShardRange, gaps: KnownGaps) {
-    ShardScan.#blank ??= blankOf(ShardScan, this);
+    if (!ShardScan.#blank) ShardScan.#blank = blankOf(ShardScan, this);
     const { tables, family, files } = range.target;
     this.#range = range;
     this.#gaps = gaps;

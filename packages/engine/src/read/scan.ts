@@ -57,7 +57,7 @@ export class Scan implements AsyncGenerator<ScanRow, undefined, undefined> {
 
   /** Made by `scan` of stores, families, snapshots and transactions. */
   constructor(begin: BeginScan, options: ScanOptions, check: ReadCheck, observer?: ScanObserver) {
-    Scan.#blank ??= blankOf(Scan, this);
+    if (!Scan.#blank) Scan.#blank = blankOf(Scan, this);
     this.#begin = begin;
     this.#options = options;
     this.#signal = options.signal;
@@ -242,7 +242,7 @@ class Chunks implements AsyncGenerator<ScanChunk, void, undefined> {
   readonly #scan: Scan;
 
   constructor(scan: Scan, next: Chunks['next']) {
-    Chunks.#blank ??= blankOf(Chunks, this);
+    if (!Chunks.#blank) Chunks.#blank = blankOf(Chunks, this);
     this.#scan = scan;
     this.next = next;
   }

@@ -81,7 +81,7 @@ export class ShardRange implements FileCursors {
     report: PruneReport,
     turn?: Turn,
   ) {
-    ShardRange.#blank ??= blankOf(ShardRange, this);
+    if (!ShardRange.#blank) ShardRange.#blank = blankOf(ShardRange, this);
     this.target = target;
     this.interval = interval;
     this.reverse = reverse === true;
@@ -173,7 +173,7 @@ export class ShardCursor {
 
   /** The sources of a part of a range that have something above `floor`. With `pruning`, skips by statistics and counts into `report`. */
   constructor(range: ShardRange, interval: KeyInterval, floor: number) {
-    ShardCursor.#blank ??= blankOf(ShardCursor, this);
+    if (!ShardCursor.#blank) ShardCursor.#blank = blankOf(ShardCursor, this);
     const { target, report, pruning } = range;
     const { tables, family, files, time } = target;
     const above = Math.max(floor, expiredFloor(family, time));

@@ -48,7 +48,7 @@ class Waiting {
   next: Waiting | undefined;
 
   constructor(keys: number, resume: () => void) {
-    Waiting.#blank ??= blankOf(Waiting, this);
+    if (!Waiting.#blank) Waiting.#blank = blankOf(Waiting, this);
     this.keys = Math.max(1, keys);
     this.resume = resume;
   }

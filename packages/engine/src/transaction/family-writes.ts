@@ -44,7 +44,7 @@ export class FamilyWrites {
 
   /** Nothing is written yet. */
   constructor() {
-    FamilyWrites.#blank ??= blankOf(FamilyWrites, this);
+    if (!FamilyWrites.#blank) FamilyWrites.#blank = blankOf(FamilyWrites, this);
   }
 
   /** Whether no key was written, and no range deleted. */

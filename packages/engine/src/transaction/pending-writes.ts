@@ -27,7 +27,7 @@ export class PendingWrites {
 
   /** Creates an empty set; `familyOf` looks families up. */
   constructor(familyOf: (name: string | undefined) => Family) {
-    PendingWrites.#blank ??= blankOf(PendingWrites, this);
+    if (!PendingWrites.#blank) PendingWrites.#blank = blankOf(PendingWrites, this);
     this.#familyOf = familyOf;
   }
 

@@ -124,7 +124,7 @@ export class ReadSet {
 
   /** Creates the empty set of reads in `view`, at a time. */
   constructor(view: StoreView, time: number) {
-    ReadSet.#blank ??= blankOf(ReadSet, this);
+    if (!ReadSet.#blank) ReadSet.#blank = blankOf(ReadSet, this);
     this.#view = view;
     this.#time = time;
   }

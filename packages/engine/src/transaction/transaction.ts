@@ -95,7 +95,7 @@ export class Transaction {
 
   /** Made by {@link Store.transact}. */
   constructor({ view, time, reader, clock, familyOf, check, signal }: Attempt) {
-    Transaction.#blank ??= blankOf(Transaction, this);
+    if (!Transaction.#blank) Transaction.#blank = blankOf(Transaction, this);
     this.#checkStore = check;
     this.#signal = signal;
     this.#view = view;

@@ -51,7 +51,7 @@ export class BlockWorkshop {
   #isReleased = false;
 
   private constructor(assembly: Assembly) {
-    BlockWorkshop.#blank ??= blankOf(BlockWorkshop, this);
+    if (!BlockWorkshop.#blank) BlockWorkshop.#blank = blankOf(BlockWorkshop, this);
     this.#assembly = assembly;
     this.functions = assembly.functions;
   }

@@ -46,7 +46,7 @@ export class BlockIndex {
     decode: DecodePartition | undefined,
     name: string,
   ) {
-    BlockIndex.#blank ??= blankOf(BlockIndex, this);
+    if (!BlockIndex.#blank) BlockIndex.#blank = blankOf(BlockIndex, this);
     this.blocks = blocks;
     this.weight = weight;
     this.#partitions = [first];

@@ -106,7 +106,7 @@ export class StoredIntegers {
    * @throws {ClorthoError} `CLORTHO_CORRUPT`.
    */
   constructor(section: Section, count: number) {
-    StoredIntegers.#blank ??= blankOf(StoredIntegers, this);
+    if (!StoredIntegers.#blank) StoredIntegers.#blank = blankOf(StoredIntegers, this);
     const head = takeHead(section);
     this.#section = section;
     this.width = head & 15;

@@ -35,7 +35,7 @@ export class BlockLanes {
 
   /** Creates lanes for the inputs of a merge; borrows what the merge knows of them. */
   constructor(cursors: readonly BlockCursor[], steps: readonly Step[], numbers: Float64Array, stem: KeyStem) {
-    BlockLanes.#blank ??= blankOf(BlockLanes, this);
+    if (!BlockLanes.#blank) BlockLanes.#blank = blankOf(BlockLanes, this);
     this.blocks = new Array<Block | undefined>(cursors.length).fill(undefined);
     this.rows = new Int32Array(cursors.length).fill(NOT_ENTERED);
     this.limits = new Int32Array(cursors.length);

@@ -77,7 +77,7 @@ export class MergingCursor<Input extends RowCursor = RowCursor> implements RowCu
    * says so, a seek is BLOCKED, and {@link load} goes on with it after the wait.
    */
   constructor(inputs: readonly Input[], turn?: Turn) {
-    MergingCursor.#blank ??= blankOf(MergingCursor, this);
+    if (!MergingCursor.#blank) MergingCursor.#blank = blankOf(MergingCursor, this);
     const cursors = inputs.length > 0 ? inputs : [emptyCursor as Input];
     this.#cursors = cursors;
     this.#turn = turn;

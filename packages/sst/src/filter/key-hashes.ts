@@ -19,7 +19,7 @@ export class KeyHashes implements HashPairs {
 
   /** Begins without any, and with room for so many: what is not used takes no memory, and growing copies all. */
   constructor(expected = 0) {
-    KeyHashes.#blank ??= blankOf(KeyHashes, this);
+    if (!KeyHashes.#blank) KeyHashes.#blank = blankOf(KeyHashes, this);
     this.halves = new Uint32Array(unfilledMemory(8 * Math.max(HASHES_LEAST, expected)));
   }
 

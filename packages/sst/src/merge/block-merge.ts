@@ -57,7 +57,7 @@ export class BlockMerge {
     options: BlockMergeOptions,
     deletes: FlatRangeDeletes | undefined,
   ) {
-    BlockMerge.#blank ??= blankOf(BlockMerge, this);
+    if (!BlockMerge.#blank) BlockMerge.#blank = blankOf(BlockMerge, this);
     const { lanes, blockBytes, codec, into, horizon, pins, versions = 0, windows = [0] } = options;
     const {
       ttl = Number.POSITIVE_INFINITY,

@@ -61,7 +61,7 @@ export class BlockReader {
     name: string,
     readAheadBytesMax: number,
   ) {
-    BlockReader.#blank ??= blankOf(BlockReader, this);
+    if (!BlockReader.#blank) BlockReader.#blank = blankOf(BlockReader, this);
     this.readAheadBytesMax = readAheadBytesMax;
     this.#tail = tail;
     this.#name = name;

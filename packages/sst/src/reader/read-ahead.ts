@@ -95,7 +95,7 @@ export class ReadAhead {
     blocks: BlockReader,
     { readAheadBytes = 0, memory, needed, skips }: SstCursorOptions,
   ) {
-    ReadAhead.#blank ??= blankOf(ReadAhead, this);
+    if (!ReadAhead.#blank) ReadAhead.#blank = blankOf(ReadAhead, this);
     this.#index = index;
     this.#blocks = blocks;
     this.#bytesFixed = readAheadBytes;

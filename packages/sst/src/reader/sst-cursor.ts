@@ -132,7 +132,7 @@ export class SstCursor implements BlockCursor {
     pool: SstCursor[] | undefined,
     poolMax: number,
   ) {
-    SstCursor.#blank ??= blankOf(SstCursor, this);
+    if (!SstCursor.#blank) SstCursor.#blank = blankOf(SstCursor, this);
     this.#index = index;
     this.#blocks = blocks;
     this.#statistics = statistics;

@@ -116,7 +116,7 @@ export class Sst {
   #rangeDeleteIndex: RangeDeleteIndex | undefined;
 
   private constructor(tailBytes: Uint8Array, bytes: FileBytes, options: SstOpenOptions) {
-    Sst.#blank ??= blankOf(Sst, this);
+    if (!Sst.#blank) Sst.#blank = blankOf(Sst, this);
     const {
       size,
       name = 'sst',

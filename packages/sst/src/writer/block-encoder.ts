@@ -38,7 +38,7 @@ export class BlockEncoder {
   readonly #orderAt: number;
 
   private constructor(workshop: BlockWorkshop, slices: RowSlices, options: BlockEncoderOptions) {
-    BlockEncoder.#blank ??= blankOf(BlockEncoder, this);
+    if (!BlockEncoder.#blank) BlockEncoder.#blank = blankOf(BlockEncoder, this);
     const { bytes, keyStarts, keyEnds, valueEnds } = slices;
     const count = keyStarts.length;
     const at = workshop.functions.beginSlices(

@@ -30,7 +30,7 @@ export class FileOutput {
 
   /** Begins with nothing; the first piece has room for `expectedBytes`, out of `spare` if it has such a one. */
   constructor(expectedBytes = 0, spare?: SparePieces) {
-    FileOutput.#blank ??= blankOf(FileOutput, this);
+    if (!FileOutput.#blank) FileOutput.#blank = blankOf(FileOutput, this);
     this.#expectedBytes = expectedBytes;
     this.#spare = spare;
   }

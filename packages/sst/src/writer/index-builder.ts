@@ -58,7 +58,7 @@ export class IndexBuilder {
 
   /** Creates an empty index with statistics of so many collectors, in partitions of about `partitionBytes`. */
   constructor(collectors: number, codec: Codec, partitionBytes: number) {
-    IndexBuilder.#blank ??= blankOf(IndexBuilder, this);
+    if (!IndexBuilder.#blank) IndexBuilder.#blank = blankOf(IndexBuilder, this);
     this.#codec = codec;
     this.#partitionBytes = partitionBytes;
     this.#statistics = emptyColumns(collectors);

@@ -122,7 +122,7 @@ export class SstWriter {
    * @throws {ClorthoError} `CLORTHO_INVALID` for options out of bounds, `CLORTHO_UNSUPPORTED` for a codec of an unknown name.
    */
   constructor(options: SstWriterOptions = {}) {
-    SstWriter.#blank ??= blankOf(SstWriter, this);
+    if (!SstWriter.#blank) SstWriter.#blank = blankOf(SstWriter, this);
     this.#options = resolveWriterOptions(options);
     this.#output = new FileOutput(this.#options.expectedBytes, this.#options.spare);
     const keys = Math.floor(this.#options.expectedBytes / BYTES_PER_KEY);
