@@ -256,6 +256,7 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
       resident.clear();
       flights.clear();
     },
+    // No spread: its shape would go with a full collection, and the code of those who ask at every commit (see `blankOf`).
     stats() {
       const { evictions, inserted, bytes, entries, bytesMax } = resident.counts();
       return { hits, misses, loads, evictions, inserted, bytes, entries, bytesMax };
