@@ -86,7 +86,7 @@ export const GROUPS: readonly Group[] = [
     name: 'durable-8',
     durable: true,
     needsDisk: true,
-    workloads: [{ ...rate('durable-8', 'durable batches of 1,000, 8 in flight', 'rows'), rounds: 5 }],
+    workloads: [{ ...rate('durable-8', 'durable batches of 1,000, 8 in flight', 'rows'), rounds: 9 }],
   },
   {
     ...WRITES,
@@ -140,7 +140,7 @@ export const GROUPS: readonly Group[] = [
     module: './run/ycsb-process.js',
     workloads: [
       rate('ycsb-a', 'YCSB A: 50 % reads, 50 % updates', 'ops'),
-      rate('ycsb-b', 'YCSB B: 95 % reads, 5 % updates', 'ops'),
+      { ...rate('ycsb-b', 'YCSB B: 95 % reads, 5 % updates', 'ops'), rounds: 9 },
       rate('ycsb-c', 'YCSB C: reads', 'ops'),
       rate('ycsb-f', 'YCSB F: 50 % reads, 50 % read-modify-write', 'ops'),
       rate('ycsb-d', 'YCSB D: 95 % reads of the latest, 5 % inserts', 'ops'),
