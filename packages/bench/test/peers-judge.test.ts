@@ -108,7 +108,8 @@ test('it has the bars of a workload that a store is missing in, and none of one 
 
 test.each([
   ['scan-50', [21, 21, 3, 21]],
-  ['durable-8', [5, 5, 5, 5]],
+  ['durable-8', [9, 9, 9, 9]],
+  ['ycsb-b', [9, 9, 9, 9]],
   ['get', [3, 3, 3, 3]],
 ])('all rounds of %s are for both sides of its bars, and for kernels', (name, rounds) => {
   const peers = ['clortho', 'lmdb', 'classic-level', 'searched-scans'].map(peerNamed);
