@@ -2,7 +2,7 @@
  * Places without work: which families of which shards need not be judged again, or not as a whole.
  *
  *     the same files and horizon      calm until a window closes, a run expires, or nobody has written for long enough
- *     more in delta, the same base    delta alone is judged
+ *     more in delta, the same base    delta alone is judged, if base has many files
  *     anything else                   all files are
  *
  * Judging a place takes as long as it has files, and a commit must not; nor may it take as long as there are places.
@@ -18,6 +18,9 @@ import { type CompactionState, KV_DEFAULTS, mergedDeletes, type Strategy } from 
 import { type FamilyFiles, type FileEntry, NO_FILES, type ShardState } from '@clortho/manifest';
 import type { Family } from '../catalog/family.ts';
 import type { Tuning } from '../options.ts';
+
+/** A file of delta takes as long to judge as so many of base. */
+const BASE_FILES_PER_DELTA = 4;
 
 /** The times that a strategy judges by. */
 export type JudgedTimes = Pick<CompactionState, 'horizon' | 'upper'>;
@@ -71,7 +74,7 @@ export class CalmPlaces {
 
   /**
    * Returns the files of a `kv` family that have to be judged while others write: none where nothing can be due, those of delta
-   * where nothing or only a merge within delta is, else all.
+   * where nothing or only a merge within delta is, else all. So, too, where base is small: to find out, delta is judged once more.
    */
   filesToJudge(
     state: ShardState,
@@ -88,11 +91,12 @@ export class CalmPlaces {
       calm.deletes === deletesIn(files) &&
       calm.files.current === current &&
       calm.files.history === history;
-    if (!isBaseCalm) return [...delta, ...current, ...history];
-    if (calm.files === files) return [];
-    const plan = strategy({ files: delta, horizon, pins: [], upper });
-    const isWithinDelta = plan.kind === 'nothing' || (plan.kind === 'merge' && plan.output === 'delta');
-    return isWithinDelta ? delta : [...delta, ...current, ...history];
+    if (isBaseCalm && calm.files === files) return [];
+    if (isBaseCalm && current.length + history.length > BASE_FILES_PER_DELTA * delta.length) {
+      const plan = strategy({ files: delta, horizon, pins: [], upper });
+      if (plan.kind === 'nothing' || (plan.kind === 'merge' && plan.output === 'delta')) return delta;
+    }
+    return [...delta, ...current, ...history];
   }
 
   #kvUntil({ history }: FamilyFiles, upper: number): number {
