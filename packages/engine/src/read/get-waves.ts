@@ -52,6 +52,7 @@ const WAVES_MAX = 32;
 const SPARE_WAVES_MAX = 8;
 /** In place of the options of a get that was made: their signal may hold anything. */
 const LET_GO: ReadOptions = {};
+const UNANSWERED: readonly Peeked[] = Array.from({ length: PREFETCHED_MAX }, () => NOT_RESIDENT);
 
 /** See the module. */
 export class GetWaves {
@@ -105,7 +106,7 @@ export class GetWaves {
     const turn = this.#turns.look();
     if (turn !== undefined) await turn;
     const wave = this.#waiting.shift() as Wave;
-    const earned = 2 * this.#points.prefetch(wave.hashes, 0, wave.count) - WAVE_COST;
+    const earned = 2 * this.#points.prefetch(wave.hashKeys(), 0, wave.count) - WAVE_COST;
     this.#credit = Math.min(CREDIT_MAX, Math.max(0, this.#credit) + earned);
     await wave.release();
     if (this.#spare.length < SPARE_WAVES_MAX) this.#spare.push(wave);
@@ -119,9 +120,11 @@ class Wave implements WaveGets {
   readonly keys: Uint8Array[] = [];
   readonly options: ReadOptions[] = [];
   readonly hashes = new KeyHashes(PREFETCHED_MAX);
-  readonly values: Peeked[] = Array.from({ length: PREFETCHED_MAX }, () => NOT_RESIDENT);
+  /** Made anew for every release: V8 takes note of each new value that is put into an old array. */
+  values: Peeked[] = UNANSWERED.slice(0, 0);
   readonly #getter: Getter;
   readonly #memory = new ArrayBuffer(PREFETCHED_MAX * KEY_BYTES_MAX);
+  readonly #words = new DataView(this.#memory);
   #next = 0;
   #released: Promise<void> = Promise.resolve();
   #resolve: () => void = () => undefined;
@@ -144,13 +147,22 @@ class Wave implements WaveGets {
     if (own?.length !== key.length)
       own = this.keys[place] = new Uint8Array(this.#memory, place * KEY_BYTES_MAX, key.length);
     own.set(key);
-    this.hashes.set(place, key);
     this.options[place] = options;
     return this.#released.then(this.#getNext);
   }
 
+  /** In one loop: the steps of a hash wait for each other, and those of several do not. */
+  hashKeys(): KeyHashes {
+    for (let place = 0; place < this.count; place += 1) {
+      const start = place * KEY_BYTES_MAX;
+      this.hashes.setWords(place, this.#words, start, start + (this.keys[place] as Uint8Array).length);
+    }
+    return this.hashes;
+  }
+
   /** Whoever awaits the result goes on when all gets were made. */
   release(): Promise<void> {
+    this.values = UNANSWERED.slice(0, this.count);
     this.#getter.peekAll(this);
     this.#resolve();
     return this.#released;

@@ -1,5 +1,5 @@
 /** The hashes of keys that are read one after the other: made once, to prefetch by and to look up by. */
-import { type Blank, blankOf, type Hash64, hashBytes } from '@clortho/base';
+import { type Blank, blankOf, type Hash64, hashBytes, hashWords } from '@clortho/base';
 
 /** See the module. */
 export class KeyHashes {
@@ -16,10 +16,14 @@ export class KeyHashes {
 
   /** Takes in the key of a place. */
   set(place: number, key: Uint8Array): void {
-    const hash = this.#hash;
-    hashBytes(key, 0, key.length, hash);
-    this.halves[2 * place] = hash.low;
-    this.halves[2 * place + 1] = hash.high;
+    hashBytes(key, 0, key.length, this.#hash);
+    this.#keep(place);
+  }
+
+  /** The same for the key `words[start, end)`, and faster. */
+  setWords(place: number, words: DataView, start: number, end: number): void {
+    hashWords(words, start, end, this.#hash);
+    this.#keep(place);
   }
 
   /** Returns the hash of the key of a place, until the next call. */
@@ -28,5 +32,10 @@ export class KeyHashes {
     hash.low = (this.halves[2 * place] as number) >>> 0;
     hash.high = (this.halves[2 * place + 1] as number) >>> 0;
     return hash;
+  }
+
+  #keep(place: number): void {
+    this.halves[2 * place] = this.#hash.low;
+    this.halves[2 * place + 1] = this.#hash.high;
   }
 }
