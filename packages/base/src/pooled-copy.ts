@@ -3,7 +3,8 @@ import { copyBytes, writeBytes } from './bytes.ts';
 import { Slabs } from './slabs.ts';
 import { bytesOf, WORDS_BYTES_MAX, writeWords } from './words.ts';
 
-const SLAB_BYTES = 16 * 1024;
+/** As the pool of Node's Buffers. */
+const SLAB_BYTES = 64 * 1024;
 /** The runtime keeps arrays up to this size in its own heap, where they are cheap. */
 const OWN_BYTES_MAX = 64;
 /** A longer copy has memory of its own, so that little of a slab is left over. Made from a view, it is not filled with zeros first. */

@@ -2,7 +2,7 @@
 import { writeWords } from '@clortho/base';
 import { VALUE_BYTES } from '../../workload/rows.ts';
 
-const SLAB_BYTES = 160 * VALUE_BYTES;
+const SLAB_BYTES = 640 * VALUE_BYTES;
 
 let memory = new ArrayBuffer(SLAB_BYTES);
 let slab = new DataView(memory);
