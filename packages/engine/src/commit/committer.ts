@@ -7,7 +7,7 @@
  *                           └── whatever waits when the uploader is free
  *
  * Swaps are one at a time and in order. Groups that can take no further batch are uploaded several at a time; a small one that
- * could take more waits for the commit before it and for the callers of that, so that the same callers make fewer and larger ones.
+ * could take more waits for the commit before it and for the callers of that, so that the same callers make fewer and larger ones (`gathering.ts`).
  *
  * Invariants:
  * - A batch is acknowledged only after its files are durable, as objects or in the heads, and its heads were swapped; it is visible
@@ -27,6 +27,7 @@ import { CatchUp } from './catch-up.ts';
 import { CommitQueue } from './commit-queue.ts';
 import { allHold, askConditions, contends, sharesConditions } from './condition.ts';
 import type { EncodedRows } from './encode-rows.ts';
+import { Gathering } from './gathering.ts';
 import {
   type CommitRequest,
   isWaitedFor,
@@ -47,13 +48,6 @@ export interface CommitterContext extends UploaderContext, SwapperContext {
   readonly pressure: BackPressure;
 }
 
-/** A group of fewer bytes does not begin while another is on its way. */
-const GATHER_BYTES_MAX = 64 * 1024;
-/** A small group waits for others to join it, turn by turn while some do, and no longer than this; … */
-const GATHER_MS_MAX = 4;
-/** … or than this, while so many do in every turn: then the thread is busy with callers, and commits take it from them. */
-const CROWD_MS_MAX = 16;
-const CROWD_BATCHES = 4;
 /** After so many uploads of a group in vain, signals wait for the next one: in a backlog of callers with deadlines, one would give up during each. */
 const VAIN_UPLOADS_MAX = 2;
 
@@ -64,6 +58,7 @@ export class Committer {
   readonly #random: Random;
   readonly #pace: Pace;
   readonly #queue: CommitQueue;
+  readonly #gathering: Gathering;
   readonly #uploader: Uploader;
   readonly #swapper: Swapper;
   readonly #rounds = new Rounds(
@@ -91,6 +86,7 @@ export class Committer {
     const { signal } = this.#abandoned;
     shared(signal); // Every upload listens to it.
     this.#queue = new CommitQueue(context.queueBytes, signal, () => this.#rounds.wake());
+    this.#gathering = new Gathering(this.#queue, this.#clock, this.#pace);
     this.#uploader = new Uploader(context, signal);
     this.#swapper = new Swapper(context, signal);
   }
@@ -172,22 +168,11 @@ export class Committer {
     if (this.#queue.batches.length === 0) await this.#committing;
   }
 
-  /**
-   * Lets a small group wait for the commit before it, and for those who were told of that and go on at once: most of its cost is the
-   * same for any size.
-   */
+  /** Lets a small group wait for the commit before it, and for those who were told of that and go on at once. */
   async #gather(): Promise<void> {
-    const isSmall = (): boolean => this.#queue.bytes < GATHER_BYTES_MAX;
-    const gathers = (): boolean => isSmall() && this.#queue.isOpen();
+    const gathers = (): boolean => this.#gathering.isSmall && this.#queue.isOpen();
     if (this.#underway.size > 0 && !this.#wasCut && gathers()) await this.#committing;
-    if (!(await this.#answers.given()) || !gathers()) return;
-    const beganMs = this.#clock.monotonic();
-    for (let count = 0; isSmall() && count < this.#queue.batches.length;) {
-      const isCrowd = this.#queue.batches.length - count >= CROWD_BATCHES;
-      if (this.#clock.monotonic() - beganMs >= (isCrowd ? CROWD_MS_MAX : GATHER_MS_MAX)) return;
-      count = this.#queue.batches.length;
-      await this.#clock.sleep(0);
-    }
+    if ((await this.#answers.given()) && gathers()) await this.#gathering.wait();
   }
 
   /** Waits where compaction has fallen behind. If it does not catch up, refuses all that would go there; returns whether others are left. */
@@ -281,6 +266,7 @@ export class Committer {
         // At once: a change that has starved goes on to say that it does no more, and must not be abandoned meanwhile.
         this.#underway.delete(group);
         isCommitted = true;
+        this.#gathering.commitMs = this.#clock.monotonic() - beganMs;
         this.#answers.give([...entrants, ...reserves.map(beaten)], result);
         noteCommit(metrics, { beganMs, batches: entrants.length, uploads, races });
         return undefined;
