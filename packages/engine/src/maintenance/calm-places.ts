@@ -19,7 +19,7 @@ import { type FamilyFiles, type FileEntry, NO_FILES, type ShardState } from '@cl
 import type { Family } from '../catalog/family.ts';
 import type { Tuning } from '../options.ts';
 
-/** A file of delta takes as long to judge as so many of base. */
+/** Delta is judged alone only where base has more than so many files for each of its own: that takes a second pass over it. */
 const BASE_FILES_PER_DELTA = 4;
 
 /** The times that a strategy judges by. */
@@ -74,7 +74,7 @@ export class CalmPlaces {
 
   /**
    * Returns the files of a `kv` family that have to be judged while others write: none where nothing can be due, those of delta
-   * where nothing or only a merge within delta is, else all. So, too, where base is small: to find out, delta is judged once more.
+   * where nothing or only a merge within delta is and base has many, else all.
    */
   filesToJudge(
     state: ShardState,

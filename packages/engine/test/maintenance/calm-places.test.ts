@@ -84,34 +84,51 @@ const STEPS: Readonly<Record<string, (place: Place, amount: number) => Place>> =
 };
 
 describe('a place that was calm', () => {
-  it('is judged by as few files as come to the same plan', async () => {
-    const step = fc.tuple(fc.constantFrom('commit', 'commit', 'commit', ...Object.keys(STEPS)), fc.nat(400));
-    let judged = 0;
-    let all = 0;
-    await fc.assert(
-      fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-        const calm = new CalmPlaces({ historyBucketMs: WINDOW_MS });
-        const strategy = kvStrategy(options);
-        let place: Place = { tree: { delta: [], current: [], history: [] }, upper: 1, horizon: 0 };
-        for (const [name, amount] of steps) {
-          place = STEPS[name]?.(place, amount) ?? place;
-          const { tree, upper, horizon } = place;
-          const head = { shard: 0, upper, horizons: { 0: horizon } };
-          const state = { head, files: new Map([[0, tree]]) } as unknown as ShardState;
-          const whole = [...tree.delta, ...tree.current, ...tree.history];
-          const input = { horizon, pins: [], upper };
-          const few = calm.filesToJudge(state, family, input, strategy);
-          const plan = strategy({ ...input, files: whole });
-          expect(strategy({ ...input, files: few })).toEqual(plan);
-          if (plan.kind === 'nothing') calm.note(state, family, input, 0);
-          judged += few.length;
-          all += whole.length;
-        }
-      }),
-      { numRuns: 200 },
-    );
-    expect(judged).toBeLessThan(all);
-  });
+  it.each([0, 40])(
+    'is judged by as few files as come to the same plan: %i in base at first',
+    async (inBase) => {
+      const step = fc.tuple(
+        fc.constantFrom('commit', 'commit', 'commit', ...Object.keys(STEPS)),
+        fc.nat(400),
+      );
+      let judged = 0;
+      let all = 0;
+      let deltaAlone = 0;
+      await fc.assert(
+        fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
+          const calm = new CalmPlaces({ historyBucketMs: WINDOW_MS });
+          const strategy = kvStrategy(options);
+          const current = Array.from({ length: inBase }, (_, at) =>
+            entryOf({
+              tier: 'current',
+              bytes: 20,
+              lower: Uint8Array.of(0, at),
+              upper: Uint8Array.of(0, at + 1),
+            }),
+          );
+          let place: Place = { tree: { delta: [], current, history: [] }, upper: 1, horizon: 0 };
+          for (const [name, amount] of steps) {
+            place = STEPS[name]?.(place, amount) ?? place;
+            const { tree, upper, horizon } = place;
+            const head = { shard: 0, upper, horizons: { 0: horizon } };
+            const state = { head, files: new Map([[0, tree]]) } as unknown as ShardState;
+            const whole = [...tree.delta, ...tree.current, ...tree.history];
+            const input = { horizon, pins: [], upper };
+            const few = calm.filesToJudge(state, family, input, strategy);
+            const plan = strategy({ ...input, files: whole });
+            expect(strategy({ ...input, files: few })).toEqual(plan);
+            if (plan.kind === 'nothing') calm.note(state, family, input, 0);
+            judged += few.length;
+            all += whole.length;
+            if (few === tree.delta && few.length > 0) deltaAlone += 1;
+          }
+        }),
+        { numRuns: 200 },
+      );
+      expect(judged).toBeLessThan(all);
+      if (inBase > 0) expect(deltaAlone).toBeGreaterThan(20);
+    },
+  );
 
   const log = { kind: 'log', windowMs: WINDOW_MS, retainMs: 10, retainBytes: 3000 };
   it.each([
