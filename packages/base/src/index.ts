@@ -77,5 +77,5 @@ export { endTricklingAnswers, type RequestHandler } from './trickling.ts';
 export { unfilledMemory } from './unfilled-memory.ts';
 export { decodeVarint, encodeVarint, VARINT_BYTES_MAX, varintBytes } from './varint.ts';
 export { WaitingLine } from './waiting-line.ts';
-export { bytesOf, hasBytesAt, WORDS_BYTES_MAX, writeWords } from './words.ts';
+export { bytesOf, equalWords, hasBytesAt, WORDS_BYTES_MAX, writeWords } from './words.ts';
 export { zipf } from './zipf.ts';

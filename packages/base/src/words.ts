@@ -27,15 +27,26 @@ export function wordsOf(bytes: Uint8Array): DataView {
 export function hasBytesAt(words: DataView, at: number, bytes: Uint8Array): boolean {
   const { length } = bytes;
   if (length > COMPARED_BYTES_MAX) return Buffer.compare(bytesOf(words, at, at + length), bytes) === 0;
-  if (length < COMPARED_BYTES_MIN) {
-    for (let index = 0; index < length; index += 1)
-      if (words.getUint8(at + index) !== bytes[index]) return false;
-    return true;
-  }
-  const own = wordsOf(bytes);
-  for (let index = length - 4; index > 0; index -= 4)
-    if (words.getInt32(at + index, true) !== own.getInt32(index, true)) return false;
-  return words.getInt32(at, true) === own.getInt32(0, true);
+  if (length >= COMPARED_BYTES_MIN) return equalWords(words, at, wordsOf(bytes), 0, length);
+  for (let index = 0; index < length; index += 1)
+    if (words.getUint8(at + index) !== bytes[index]) return false;
+  return true;
+}
+
+/** Tells whether two views have the same `length` bytes, each from its place on. There must be as many. */
+export function equalWords(
+  left: DataView,
+  leftAt: number,
+  right: DataView,
+  rightAt: number,
+  length: number,
+): boolean {
+  let end = length;
+  for (; end >= 4; end -= 4)
+    if (left.getInt32(leftAt + end - 4, true) !== right.getInt32(rightAt + end - 4, true)) return false;
+  for (; end > 0; end -= 1)
+    if (left.getUint8(leftAt + end - 1) !== right.getUint8(rightAt + end - 1)) return false;
+  return true;
 }
 
 /** Returns a view of `words[start, end)`, which lie within them, in a third of the time that `subarray` takes. */

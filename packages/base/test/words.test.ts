@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { concatBytes, hasBytesAt, writeWords } from '../src/index.ts';
+import { concatBytes, equalWords, hasBytesAt, writeWords } from '../src/index.ts';
 
 /** Doubles that a processor or a runtime might change: NaNs, quiet and signalling, V8's hole, infinities, minus zero, a denormal. */
 const ODD_DOUBLES = [
@@ -62,10 +62,13 @@ test('every byte of every length is compared, and none beside them', () => {
     const all = Uint8Array.from({ length: length + 10 }, (_, index) => index * 7 + length);
     const words = new DataView(all.buffer, 2);
     const bytes = all.slice().subarray(5, 5 + length);
+    const others = new DataView(all.slice().buffer, 4);
     const noticed = [...all.entries()].filter(([index, byte]) => {
       all[index] = byte ^ 0x80;
       const has = hasBytesAt(words, 3, bytes);
+      const isEqual = equalWords(words, 3, others, 1, length);
       all[index] = byte;
+      if (isEqual !== has) throw new Error(`the two differ: length=${length} index=${index}`);
       return !has;
     });
     expect(noticed.map(([index]) => index - 5)).toEqual([...bytes.keys()]);

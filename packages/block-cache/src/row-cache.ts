@@ -16,7 +16,7 @@
  * - Memory is never more than the budget. A little is set aside with the first row, all of it once that is full, for nothing: to set
  *   aside tens of megabytes takes longer than a thousand reads, and to move rows there longer than to read them again.
  */
-import { ClorthoError, fetched, hasBytesAt, unfilledMemory, writeBytes } from '@clortho/base';
+import { ClorthoError, equalWords, fetched, hasBytesAt, unfilledMemory, writeBytes } from '@clortho/base';
 
 /** The limits of a row cache. */
 export interface RowCacheOptions {
@@ -70,6 +70,8 @@ const ROUNDS_PER_PUT = 8;
 
 /** Of the processor's cache. */
 const LINE_WORDS = 16;
+/** So much of an entry is prefetched: a key and a value of 128 bytes together. */
+const PREFETCHED_WORDS = 40;
 
 /** The first words of the entries that are being prefetched: more would push each other out of the processor's cache. */
 const entries = new Int32Array(256);
@@ -144,10 +146,13 @@ export class RowCache {
 
   /**
    * Has the processor fetch the rows of `count` hashes side by side: all buckets, then all rows. `hashes` has the low and the high half of each.
-   * Those without a row are moved to its front, in their order, for the caller to try elsewhere; returns how many they are.
+   * For each, `found` gets the slot that seems to have its row, for {@link findAt}, or -1.
    */
-  prefetchMany(hashes: Int32Array, count: number): number {
-    if (this.#buckets === 0) return count;
+  prefetchMany(hashes: Int32Array, count: number, found: Int32Array): void {
+    if (this.#buckets === 0) {
+      found.fill(-1, 0, count);
+      return;
+    }
     const slots = this.#slots;
     let sum = 0;
     for (let at = 0; at < 2 * count; at += 2) {
@@ -155,40 +160,28 @@ export class RowCache {
       sum ^= (slots[first] as number) ^ (slots[first + BUCKET_WORDS - 1] as number);
     }
     fetched[0] = sum;
-    let left = 0;
-    let found = 0;
-    for (let at = 0; at < 2 * count; at += 2) {
-      const low = hashes[at] as number;
-      const high = hashes[at + 1] as number;
-      const slot = this.#slotOf(low, high);
-      if (slot < 0) {
-        hashes[2 * left] = low;
-        hashes[2 * left + 1] = high;
-        left += 1;
-      } else if (found < entries.length) entries[found++] = ((slots[slot + 1] as number) - 1) << 1;
+    let rows = 0;
+    for (let at = 0; at < count; at += 1) {
+      const slot = this.#slotOf(hashes[2 * at] as number, hashes[2 * at + 1] as number);
+      found[at] = slot >> 1;
+      if (slot >= 0 && rows < entries.length) entries[rows++] = ((slots[slot + 1] as number) - 1) << 1;
     }
-    this.#prefetchEntries(found);
-    return left;
+    this.#prefetchEntries(rows);
   }
 
   /** Looks for a row by its space and its key, whose `hashBytes` hash is `low` and `high`. Tells whether it is there. */
   find(space: number, key: Uint8Array, low: number, high: number): boolean {
-    const place = this.#placeOf(space, key, low, high);
-    this.#found = place;
-    if (place < 0) {
-      this.#misses += 1;
-      return false;
-    }
-    this.#hits += 1;
-    const word = place >>> 2;
-    const sizes = this.#words[word + SIZES] as number;
-    if ((sizes & FOUND) === 0) this.#words[word + SIZES] = sizes | FOUND;
-    this.since = this.#doubles[place >>> 3] as number;
-    this.until = this.#doubles[(place >>> 3) + 1] as number;
-    this.mark = this.#words[word + MARK] as number;
-    this.valueStart = valueStartOf(place, sizes);
-    this.valueEnd = (sizes & ABSENT) === 0 ? this.valueStart + valueLengthOf(sizes) : this.valueStart - 1;
-    return true;
+    return this.#show(this.#placeOf(space, key, low, high));
+  }
+
+  /** As {@link find} of the key with `length` bytes at `start` of `keys`, in one slot only. Any integer will do for that, also an outdated one. */
+  findAt(slot: number, space: number, keys: DataView, start: number, length: number): boolean {
+    const place = ((this.#slots[WORDS_PER_SLOT * slot + 1] ?? 0) - 1) << 3;
+    const isThere =
+      place >= 0 &&
+      this.#mayBe(place, space, length) &&
+      equalWords(this.#view, place + HEADER_BYTES, keys, start, length);
+    return this.#show(isThere ? place : -1);
   }
 
   /** Says of the row that was found last that it is the truth up to `until`, and may give it another mark. */
@@ -271,6 +264,25 @@ export class RowCache {
     };
   }
 
+  /** Makes an entry the row that was found; -1 says that none was. Tells whether one was. */
+  #show(place: number): boolean {
+    this.#found = place;
+    if (place < 0) {
+      this.#misses += 1;
+      return false;
+    }
+    this.#hits += 1;
+    const word = place >>> 2;
+    const sizes = this.#words[word + SIZES] as number;
+    if ((sizes & FOUND) === 0) this.#words[word + SIZES] = sizes | FOUND;
+    this.since = this.#doubles[place >>> 3] as number;
+    this.until = this.#doubles[(place >>> 3) + 1] as number;
+    this.mark = this.#words[word + MARK] as number;
+    this.valueStart = valueStartOf(place, sizes);
+    this.valueEnd = (sizes & ABSENT) === 0 ? this.valueStart + valueLengthOf(sizes) : this.valueStart - 1;
+    return true;
+  }
+
   /** Makes the newest entry, with its key and its slot, and returns where it is. */
   #append(space: number, key: Uint8Array, low: number, high: number, sizes: number): number {
     const bytes = entryBytes(sizes);
@@ -305,17 +317,22 @@ export class RowCache {
   /** Returns where the entry of a key is; -1 if there is none. */
   #placeOf(space: number, key: Uint8Array, low: number, high: number): number {
     const slots = this.#slots;
-    const words = this.#words;
     if (slots.length === 0) return -1;
     const first = this.#bucketOf(low);
     for (let slot = first; slot < first + BUCKET_WORDS; slot += WORDS_PER_SLOT) {
       if (slots[slot] !== (high | 0) || slots[slot + 1] === 0) continue;
       const place = ((slots[slot + 1] as number) - 1) << 3;
-      const word = place >> 2;
-      if (((words[word + SIZES] as number) & KEY_BYTES_MAX) !== key.length) continue;
-      if (words[word + SPACE] === space && hasBytesAt(this.#view, place + HEADER_BYTES, key)) return place;
+      if (this.#mayBe(place, space, key.length) && hasBytesAt(this.#view, place + HEADER_BYTES, key))
+        return place;
     }
     return -1;
+  }
+
+  /** Tells whether an entry is of a space, and has a key of a length. */
+  #mayBe(place: number, space: number, keyLength: number): boolean {
+    const words = this.#words;
+    const word = place >> 2;
+    return ((words[word + SIZES] as number) & KEY_BYTES_MAX) === keyLength && words[word + SPACE] === space;
   }
 
   /** Returns the first slot that has a hash; -1 if none does. */
@@ -330,14 +347,15 @@ export class RowCache {
   /** Fetches the first lines of so many {@link entries}, whatever their sizes: to know those would be one more wait. */
   #prefetchEntries(count: number): void {
     const words = this.#words;
-    const last = words.length - 1 - 2 * LINE_WORDS;
+    const last = words.length - 1;
     let sum = 0;
     for (let at = 0; at < count; at += 1) {
-      const word = Math.max(0, Math.min(last, (entries[at] as number) + SIZES));
+      const word = entries[at] as number;
       sum ^=
         (words[word] as number) ^
-        (words[word + LINE_WORDS] as number) ^
-        (words[word + 2 * LINE_WORDS] as number);
+        (words[Math.min(last, word + LINE_WORDS)] as number) ^
+        (words[Math.min(last, word + 2 * LINE_WORDS)] as number) ^
+        (words[Math.min(last, word + PREFETCHED_WORDS - 1)] as number);
     }
     fetched[0] = sum;
   }

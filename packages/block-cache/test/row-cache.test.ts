@@ -23,8 +23,15 @@ function put(cache: RowCache, space: number, key: Uint8Array, known: Known): voi
 
 function find(cache: RowCache, space: number, key: Uint8Array): Known | undefined {
   hashBytes(key, 0, key.length, hash);
-  if (!cache.find(space, key, hash.low, hash.high)) return undefined;
-  const { since, until, mark, bytes, valueStart, valueEnd } = cache;
+  return cache.find(space, key, hash.low, hash.high) ? shownBy(cache) : undefined;
+}
+
+function findAt(cache: RowCache, slot: number, space: number, key: Uint8Array): Known | undefined {
+  const keys = new DataView(Uint8Array.of(9, 9, 9, ...key, 9).buffer);
+  return cache.findAt(slot, space, keys, 3, key.length) ? shownBy(cache) : undefined;
+}
+
+function shownBy({ since, until, mark, bytes, valueStart, valueEnd }: RowCache): Known {
   expect(valueStart % 8).toBe(0);
   return { since, until, mark, value: bytes.slice(valueStart, valueEnd) };
 }
@@ -43,7 +50,7 @@ describe('RowCache', () => {
   );
 
   it.each([0, 200, 20_000, 2_000_000])(
-    'prefetches the rows that it has in %i bytes, and leaves the other hashes in their order',
+    'prefetches the rows that it has in %i bytes, and names their slots',
     (bytesMax) => {
       const cache = new RowCache({ bytesMax, rowFraction: 1 / 2 });
       const keys = Array.from({ length: 1000 }, (_, number) => keyOf(number));
@@ -55,12 +62,34 @@ describe('RowCache', () => {
       };
       const hashes = Int32Array.from(keys.flatMap(halvesOf));
       const before = cache.stats();
-      const left = cache.prefetchMany(hashes, keys.length);
+      const slots = new Int32Array(keys.length);
+      cache.prefetchMany(hashes, keys.length, slots);
       expect(cache.stats()).toEqual(before);
-      const absent = keys.filter((key) => find(cache, 1, key) === undefined);
-      expect([...hashes.subarray(0, 2 * left)]).toEqual(absent.flatMap(halvesOf));
+      const found = keys.map((key) => find(cache, 1, key));
+      expect([...slots].map((slot) => slot === -1)).toEqual(found.map((row) => row === undefined));
+      expect(keys.map((key, at) => findAt(cache, slots[at] as number, 1, key))).toEqual(found);
     },
   );
+
+  it('has in any slot the row of a key and its space, or nothing', async () => {
+    // Keys begin with each other, and are zeros as the memory behind them is.
+    const row = fc.tuple(
+      fc.nat(1),
+      fc.array(fc.nat(1), { maxLength: 5 }).map((bytes) => Uint8Array.from(bytes)),
+    );
+    await fc.assert(
+      fc.property(fc.array(row, { maxLength: 40 }), row, (rows, [space, key]) => {
+        const cache = new RowCache({ bytesMax: 800, rowFraction: 1 / 2 });
+        for (const [at, [own, name]] of rows.entries())
+          put(cache, own, name, { since: at, until: at, mark: 0, value: valueOf(at % 9, 0) });
+        const slots = [2 ** 31 - 1, ...Array.from({ length: 40 }, (_, slot) => slot - 2)];
+        const expected = find(cache, space, key);
+        expect(slots.flatMap((slot) => findAt(cache, slot, space, key) ?? [])).toEqual(
+          expected ? [expected] : [],
+        );
+      }),
+    );
+  });
 
   it('takes a value that it has just found, although that makes room by moving it', () => {
     const cache = new RowCache({ bytesMax: 20_000 });

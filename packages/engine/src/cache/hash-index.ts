@@ -100,6 +100,11 @@ export class HashIndex {
     return this.places.find(run, key, low, high) && this.#count();
   }
 
+  /** The same by {@link RowPlaces.findAt}. */
+  findAt(slot: number, run: number, keys: DataView, start: number, length: number): boolean {
+    return this.places.findAt(slot, run, keys, start, length) && this.#count();
+  }
+
   /** Hears that a row had to be searched for in a block that the cache was asked for. */
   noteSearch(file: string, block: Block): void {
     this.#searches += 1;

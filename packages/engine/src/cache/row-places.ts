@@ -14,6 +14,7 @@
  */
 import {
   equalSlices,
+  equalWords,
   fetched,
   freeMemory,
   type Hash64,
@@ -143,25 +144,29 @@ export class RowPlaces {
   }
 
   /**
-   * Has the processor fetch the rows of `count` hashes side by side: all windows, then all rows. `hashes` has the low and the high half of each,
-   * and is written over. Returns how many seem to have a row.
+   * Has the processor fetch the rows of `count` hashes side by side: all windows, then all values, then all keys. `hashes` has the low and the high half
+   * of each, and is written over. For each, `found` gets the slot that seems to have its row, for {@link findAt}, or -1.
    */
-  prefetchMany(hashes: Int32Array, count: number): number {
-    if (this.rows === 0) return 0;
+  prefetchMany(hashes: Int32Array, count: number, found: Int32Array): void {
+    if (this.rows === 0) {
+      found.fill(-1, 0, count);
+      return;
+    }
     const words = this.#words;
     let sum = 0;
     for (let at = 0; at < 2 * count; at += 2) {
       const home = this.#homeOf(hashes[at] as number);
       sum ^= (words[home] as number) ^ (words[home + LIKELY_WORDS - 1] as number);
     }
-    let found = 0;
-    for (let at = 0; at < 2 * count; at += 2) {
-      const slot = this.#slotWithTag(hashes[at] as number, hashes[at + 1] as number);
-      if (slot >= 0) hashes[found++] = slot;
+    let rows = 0;
+    for (let at = 0; at < count; at += 1) {
+      const slot = this.#slotWithTag(hashes[2 * at] as number, hashes[2 * at + 1] as number);
+      found[at] = slot;
+      if (slot >= 0) hashes[rows++] = slot;
     }
-    for (let at = 0; at < found; at += 1) sum ^= this.#fetchRow(hashes[at] as number);
+    for (let at = 0; at < rows; at += 1) sum ^= this.#fetchValue(hashes[at] as number);
+    for (let at = 0; at < rows; at += 1) sum ^= this.#fetchKey(hashes[at] as number);
     fetched[0] = sum;
-    return found;
   }
 
   /** Looks for the newest row of a key in the file with an id, or in those that the run with a number shows whole. `low` and `high` are the halves of its hash. */
@@ -175,10 +180,22 @@ export class RowPlaces {
       if (handle === 0) return false;
       if ((words[at] as number) >>> NAME_SHIFT !== name) continue;
       const file = this.#fileOf[handle] as PlacedFile;
-      const isMeant = typeof where === 'string' ? file.id === where : file.run === where && file.isWhole;
-      if (isMeant && this.#show(at, handle, key)) return true;
+      if (!(typeof where === 'string' ? file.id === where : isShownBy(where, file))) continue;
+      fetched[0] = this.#fetchKey(at) ^ this.#fetchValue(at);
+      if (hasBytesAt(this.#keysOf[handle] as DataView, this.#show(at), key)) return true;
     }
     return false;
+  }
+
+  /** As {@link find} in a run, of the key with `length` bytes at `start` of `keys`, in one slot only: one that {@link prefetchMany} of any table has named. */
+  findAt(slot: number, run: number, keys: DataView, start: number, length: number): boolean {
+    if (this.rows === 0) return false; // Its pages may not have been cleared yet.
+    const handle = (this.#words[slot + 1] ?? 0) >>> HANDLE_SHIFT;
+    return (
+      isShownBy(run, this.#fileOf[handle] as PlacedFile) &&
+      (((this.#words[slot] as number) >>> NAME_SHIFT) & KEY_BYTES_MAX) === length &&
+      equalWords(this.#keysOf[handle] as DataView, this.#show(slot), keys, start, length)
+    );
   }
 
   /** Returns how many rows of a file can be found. */
@@ -255,31 +272,29 @@ export class RowPlaces {
     return -1;
   }
 
-  /** Reads key and value of a slot whose block is held side by side, and returns a number that means nothing. */
-  #fetchRow(at: number): number {
+  /** Reads the value of a slot whose block is held, and returns a number that means nothing. */
+  #fetchValue(at: number): number {
     const second = this.#words[at + 1] as number;
-    const starts = this.#words[at + 2] as number;
-    const start = starts & START_MAX;
+    const start = (this.#words[at + 2] as number) & START_MAX;
     const end = start + (second & VALUE_BYTES_MAX);
     if (start === end) return 0;
-    const keys = this.#keysOf[second >>> HANDLE_SHIFT] as DataView;
     const values = this.#valuesOf[second >>> HANDLE_SHIFT] as DataView;
-    return (
-      keys.getUint8(starts >>> 16) +
-      values.getUint8(start) +
-      values.getUint8((start + end) >>> 1) +
-      values.getUint8(end - 1)
-    );
+    return values.getUint8(start) ^ values.getUint8((start + end) >>> 1) ^ values.getUint8(end - 1);
   }
 
-  /** Shows the row of a slot, and tells whether it has the key. */
-  #show(at: number, handle: number, key: Uint8Array): boolean {
-    fetched[0] = this.#fetchRow(at);
+  /** The same of its key, which is above another one, and so not empty. */
+  #fetchKey(at: number): number {
+    const keys = this.#keysOf[(this.#words[at + 1] as number) >>> HANDLE_SHIFT] as DataView;
+    return keys.getUint8((this.#words[at + 2] as number) >>> 16);
+  }
+
+  /** Shows the row of a slot, and returns where its key starts. */
+  #show(at: number): number {
     const starts = this.#words[at + 2] as number;
     this.#found = at;
     this.valueStart = starts & START_MAX;
     this.valueEnd = this.valueStart + ((this.#words[at + 1] as number) & VALUE_BYTES_MAX);
-    return hasBytesAt(this.#keysOf[handle] as DataView, starts >>> 16, key);
+    return starts >>> 16;
   }
 
   /** Notes the homes and names of the rows `[from, to)`, and has their windows fetched side by side. */
@@ -319,6 +334,10 @@ export class RowPlaces {
       if (this.#fileOf[(this.#words[at + 1] as number) >>> HANDLE_SHIFT] === NO_FILE) return at;
     return -1;
   }
+}
+
+function isShownBy(run: number, file: Shown): boolean {
+  return file.run === run && file.isWhole;
 }
 
 function placedFile(id: string): PlacedFile {

@@ -6,12 +6,10 @@
  */
 import type { Steps } from '@clortho/base';
 import type { ShardState } from '@clortho/manifest';
-import type { KnownRows } from '../read/known-rows.ts';
+import { type KnownRows, TOLD_AT_ONCE_MAX } from '../read/known-rows.ts';
 import { stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
 import type { EncodedRows } from './encode-rows.ts';
-
-const ROWS_PER_STEP = 32;
 
 /** Tells of a file of the commit that has led to `states`, if its rows were held. */
 export function* tellReaders(
@@ -28,10 +26,10 @@ export function* tellReaders(
   const { rows, rangeDeletes } = held;
   known.lineages.noteCommit(files, timestamp);
   known.lineages.commitsOf(files).deleted.add(rangeDeletes, timestamp);
-  for (let row = 0; row < rows.order.length; row += ROWS_PER_STEP) {
+  for (let row = 0; row < rows.order.length; row += TOLD_AT_ONCE_MAX) {
     yield;
     if (stateOfShard(keeper.view, shard)?.head.version !== before.head.version) return;
-    known.tell(family, rows, row, Math.min(row + ROWS_PER_STEP, rows.order.length), timestamp);
+    known.tell(family, rows, row, Math.min(row + TOLD_AT_ONCE_MAX, rows.order.length), timestamp);
   }
   known.lineages.noteTold(files, timestamp);
 }

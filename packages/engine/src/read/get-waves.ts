@@ -15,34 +15,31 @@
  */
 import { type Hash64, Rounds } from '@clortho/base';
 import type { OwnBytes, ReadOptions } from '../api.ts';
-import { KeyHashes } from './key-hashes.ts';
-import { type Peeked, type PointReads, PREFETCHED_MAX } from './point-reads.ts';
+import type { Peeked, PointReads } from './point-reads.ts';
+import { PREFETCHED_MAX } from './prefetched-rows.ts';
 import { NOT_RESIDENT } from './run-lookup.ts';
 import type { Turns } from './turns.ts';
+import { KEY_BYTES_MAX, WaveKeys } from './wave-keys.ts';
 
 /** What a get comes to: at once, if memory can answer. */
 export type Got = OwnBytes | undefined | Promise<OwnBytes | undefined>;
 
 /** The gets of a wave by their places; one at least. */
 export interface WaveGets {
-  readonly count: number;
-  readonly keys: readonly Uint8Array[];
+  readonly keys: WaveKeys;
   readonly options: readonly ReadOptions[];
-  readonly hashes: KeyHashes;
   /** All are NOT_RESIDENT at first. */
   readonly values: Peeked[];
 }
 
 /** Who makes gets. Keys and hashes are views, until a call returns. */
 export interface Getter {
-  /** Fills in the values that it has at once. Never throws, and calls no filter or merge operator. */
+  /** Fills in the values that it has at once, right after their rows were prefetched. Never throws, and calls no filter or merge operator. */
   peekAll(gets: WaveGets): void;
   /** Makes one that is left. */
   get(key: Uint8Array, options: ReadOptions, hash: Hash64): Got;
 }
 
-/** The hash index has no longer keys. */
-const KEY_BYTES_MAX = 256;
 /** A get that joins takes one of the credit, a row that is prefetched brings two, and a wave takes so many. */
 const WAVE_COST = 8;
 const CREDIT_MAX = 2048;
@@ -86,7 +83,10 @@ export class GetWaves {
   /** Returns what a get comes to in the next wave. The key is copied; the options must not change any more. */
   join(key: Uint8Array, options: ReadOptions): Promise<OwnBytes | undefined> {
     const last = this.#waiting.at(-1);
-    return (last === undefined || last.count === PREFETCHED_MAX ? this.#begin() : last).add(key, options);
+    return (last === undefined || last.keys.count === PREFETCHED_MAX ? this.#begin() : last).add(
+      key,
+      options,
+    );
   }
 
   /** Resolves when all gets that have joined were made. */
@@ -106,7 +106,7 @@ export class GetWaves {
     const turn = this.#turns.look();
     if (turn !== undefined) await turn;
     const wave = this.#waiting.shift() as Wave;
-    const earned = 2 * this.#points.prefetch(wave.hashKeys(), 0, wave.count) - WAVE_COST;
+    const earned = 2 * this.#points.prefetch(wave.keys.hash(), 0, wave.keys.count) - WAVE_COST;
     this.#credit = Math.min(CREDIT_MAX, Math.max(0, this.#credit) + earned);
     await wave.release();
     if (this.#spare.length < SPARE_WAVES_MAX) this.#spare.push(wave);
@@ -115,16 +115,11 @@ export class GetWaves {
 
 /** Gets that wait for one promise. Its reactions run in the order in which they were added, so one function serves all of them. */
 class Wave implements WaveGets {
-  count = 0;
-  /** Views of the memory, which serve again for keys of their lengths. */
-  readonly keys: Uint8Array[] = [];
+  readonly keys = new WaveKeys();
   readonly options: ReadOptions[] = [];
-  readonly hashes = new KeyHashes(PREFETCHED_MAX);
   /** Made anew for every release: V8 takes note of each new value that is put into an old array. */
   values: Peeked[] = UNANSWERED.slice(0, 0);
   readonly #getter: Getter;
-  readonly #memory = new ArrayBuffer(PREFETCHED_MAX * KEY_BYTES_MAX);
-  readonly #words = new DataView(this.#memory);
   #next = 0;
   #released: Promise<void> = Promise.resolve();
   #resolve: () => void = () => undefined;
@@ -134,7 +129,7 @@ class Wave implements WaveGets {
   }
 
   open(): void {
-    this.count = 0;
+    this.keys.count = 0;
     this.#next = 0;
     this.#released = new Promise((resolve) => {
       this.#resolve = resolve;
@@ -142,27 +137,13 @@ class Wave implements WaveGets {
   }
 
   add(key: Uint8Array, options: ReadOptions): Promise<OwnBytes | undefined> {
-    const place = this.count++;
-    let own = this.keys[place];
-    if (own?.length !== key.length)
-      own = this.keys[place] = new Uint8Array(this.#memory, place * KEY_BYTES_MAX, key.length);
-    own.set(key);
-    this.options[place] = options;
+    this.options[this.keys.add(key)] = options;
     return this.#released.then(this.#getNext);
-  }
-
-  /** In one loop: the steps of a hash wait for each other, and those of several do not. */
-  hashKeys(): KeyHashes {
-    for (let place = 0; place < this.count; place += 1) {
-      const start = place * KEY_BYTES_MAX;
-      this.hashes.setWords(place, this.#words, start, start + (this.keys[place] as Uint8Array).length);
-    }
-    return this.hashes;
   }
 
   /** Whoever awaits the result goes on when all gets were made. */
   release(): Promise<void> {
-    this.values = UNANSWERED.slice(0, this.count);
+    this.values = UNANSWERED.slice(0, this.keys.count);
     this.#getter.peekAll(this);
     this.#resolve();
     return this.#released;
@@ -175,6 +156,7 @@ class Wave implements WaveGets {
     this.options[place] = LET_GO;
     this.values[place] = NOT_RESIDENT;
     if (value !== NOT_RESIDENT) return value;
-    return this.#getter.get(this.keys[place] as Uint8Array, options, this.hashes.at(place));
+    const { keys, hashes } = this.keys;
+    return this.#getter.get(keys[place] as Uint8Array, options, hashes.at(place));
   };
 }

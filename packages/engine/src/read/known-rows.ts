@@ -15,7 +15,7 @@
  * - A row that is {@link FOLLOWED} goes or is replaced when we are told of a commit on its key. Range deletes, which find no rows by
  *   their hashes, are asked for by each read.
  */
-import { EMPTY_BYTES, type Hash64, hashBytes } from '@clortho/base';
+import { EMPTY_BYTES, type Hash64 } from '@clortho/base';
 import type { MissCurve, RowCache, RowCacheStats } from '@clortho/block-cache';
 import type { Resolved } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
@@ -26,6 +26,7 @@ import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import type { ReducedRows } from '../commit/reduce.ts';
 import { holdsKey } from './file-bounds.ts';
+import { KeyHashes } from './key-hashes.ts';
 import { Lineages } from './lineages.ts';
 import { MissedKeys } from './missed-keys.ts';
 import { deletedUpTo } from './range-deletes.ts';
@@ -34,6 +35,7 @@ import { RecentKeys } from './recent-keys.ts';
 import { RowShares } from './row-shares.ts';
 import { TellingCredit } from './telling-credit.ts';
 import { mayExpire } from './time-of-read.ts';
+import { KEY_BYTES_MAX, type WaveKeys } from './wave-keys.ts';
 
 /** The mark of a row that was the truth after the last commit that we knew of then, … */
 const FOLLOWED = 1;
@@ -44,6 +46,9 @@ const VALUE_BYTES_MAX = 4096;
 /** The part of the budget for filters of what was written. */
 const WRITTEN_FRACTION = 1 / 32;
 const SAMPLED_PER_SHARE = 256;
+
+/** So many rows of a commit are told in one call. */
+export const TOLD_AT_ONCE_MAX = 32;
 
 /** A row where it lies in the cache, until the next call: `since` is the timestamp of its version. */
 export type KnownRow = Readonly<Pick<RowCache, 'since' | 'words' | 'valueStart' | 'valueEnd'>>;
@@ -66,7 +71,8 @@ export class KnownRows implements RowShareholder {
   readonly #tables: Tables;
   readonly #shareBytes: number;
   #rows: RowShares;
-  readonly #hash: Hash64 = { low: 0, high: 0 };
+  readonly #toldHashes = new KeyHashes(TOLD_AT_ONCE_MAX);
+  readonly #toldSlots = new Int32Array(TOLD_AT_ONCE_MAX);
   #missed: MissedKeys | undefined;
   readonly #written: RecentKeys;
   readonly #credit = new TellingCredit();
@@ -109,11 +115,14 @@ export class KnownRows implements RowShareholder {
     this.#written.prefetch(low);
   }
 
-  /** See {@link RowCache.prefetchMany}; of the hashes that are left, what {@link writtenUpTo} reads is fetched. */
-  prefetchMany(hashes: Int32Array, count: number): number {
-    const left = this.#rows.prefetchMany(hashes, count);
-    for (let at = 0; at < 2 * left; at += 2) this.#written.prefetch(hashes[at] as number);
-    return left;
+  /** See {@link RowCache.prefetchMany}. */
+  prefetchMany(hashes: Int32Array, count: number, found: Int32Array): void {
+    this.#rows.prefetchMany(hashes, count, found);
+  }
+
+  /** Has the processor fetch what {@link writtenUpTo} begins with, for so many hashes. */
+  prefetchWritten(hashes: Int32Array, count: number): void {
+    this.#written.prefetchMany(hashes, count);
   }
 
   /**
@@ -129,6 +138,21 @@ export class KnownRows implements RowShareholder {
     hash: Hash64,
   ): KnownRow | null | undefined {
     return isLog(family) ? undefined : this.#find(family, files, asOf, now, key, hash, 0);
+  }
+
+  /** As {@link find} of a key of a wave, in the slot that {@link prefetchMany} has named. */
+  findAt(
+    slot: number,
+    family: Family,
+    files: FamilyFiles,
+    asOf: number,
+    now: number,
+    { keys, words, hashes }: WaveKeys,
+    place: number,
+  ): KnownRow | null | undefined {
+    const key = keys[place] as Uint8Array;
+    const rows = this.#rows.findAt(slot, family.record.number, words, place * KEY_BYTES_MAX, key.length);
+    return rows && this.#judge(rows, family, files, asOf, now, key, hashes.at(place), 0);
   }
 
   /** Counts a read that goes another way after {@link find}, which it may have asked twice. */
@@ -205,18 +229,18 @@ export class KnownRows implements RowShareholder {
     return this.#credit.mayTell(order.length, bytes);
   }
 
-  /** Takes in the rows `[from, to)` of a commit of this process, which no view has yet: those of keys that are here, and others while that pays. */
+  /** Takes in the rows `[from, to)`, {@link TOLD_AT_ONCE_MAX} at most, of a commit of this process, which no view has yet: those of keys that are here, and others while that pays. */
   tell(family: Family, rows: ReducedRows, from: number, to: number, timestamp: number): void {
     const { columns, order, kinds, values } = rows;
     const { bytes, keyStarts, keyEnds, valueEnds } = columns;
     const { number } = family.record;
     // Elsewhere a row that is pushed out may cost a request.
     const mayKeep = this.#tables.files.isLocal && !this.#tables.blocks.isFull;
+    const hashes = this.#prefetchTold(rows, from, to);
     for (let row = from; row < to; row += 1) {
       const operation = order[row] as number;
       const [keyStart, keyEnd] = [keyStarts[operation] as number, keyEnds[operation] as number];
-      hashBytes(bytes, keyStart, keyEnd, this.#hash);
-      const { low, high } = this.#hash;
+      const { low, high } = hashes.at(row - from);
       this.#written.add(low, high, timestamp);
       const weight = (valueEnds[operation] as number) - keyStart + ROW_OVERHEAD_BYTES;
       if (!this.#rows.mayHold(low, high) && !(mayKeep && this.#credit.mayKeep(weight))) continue;
@@ -238,6 +262,20 @@ export class KnownRows implements RowShareholder {
     return Math.max(toldFrom, this.#written.writtenUpTo(low | 0, high | 0));
   }
 
+  /** Hashes the keys of the rows `[from, to)`, and has the processor fetch side by side what is written over for them. */
+  #prefetchTold({ columns, order }: ReducedRows, from: number, to: number): KeyHashes {
+    const { bytes, keyStarts, keyEnds } = columns;
+    const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    const hashes = this.#toldHashes;
+    for (let row = from; row < to; row += 1) {
+      const operation = order[row] as number;
+      hashes.setWords(row - from, words, keyStarts[operation] as number, keyEnds[operation] as number);
+    }
+    this.#written.prefetchMany(hashes.halves, to - from);
+    this.#rows.prefetchMany(hashes.halves, to - from, this.#toldSlots);
+    return hashes;
+  }
+
   #find(
     family: Family,
     files: FamilyFiles,
@@ -247,9 +285,22 @@ export class KnownRows implements RowShareholder {
     hash: Hash64,
     passed: number,
   ): KnownRow | null | undefined {
-    const space = family.record.number;
-    const rows = this.#rows.find(space, key, hash.low | 0, hash.high | 0);
-    if (rows === undefined || (asOf < rows.since && !isGoneBy(rows, asOf, now))) return undefined;
+    const rows = this.#rows.find(family.record.number, key, hash.low | 0, hash.high | 0);
+    return rows && this.#judge(rows, family, files, asOf, now, key, hash, passed);
+  }
+
+  /** Returns what the row that `rows` show says of a read. */
+  #judge(
+    rows: RowCache,
+    family: Family,
+    files: FamilyFiles,
+    asOf: number,
+    now: number,
+    key: Uint8Array,
+    hash: Hash64,
+    passed: number,
+  ): KnownRow | null | undefined {
+    if (asOf < rows.since && !isGoneBy(rows, asOf, now)) return undefined;
     this.#credit.noteHit();
     const isLater = asOf > rows.until;
     if (isLater && !this.#isStillNewest(rows, files, key, hash, passed)) return undefined;
@@ -258,7 +309,7 @@ export class KnownRows implements RowShareholder {
     if (mayExpire(family) && hasNoValue(family, key, rows, Math.max(asOf, now))) return null;
     if (isLater) rows.extend(asOf, rows.mark === PAST && !this.#isPresent(files, asOf) ? PAST : FOLLOWED);
     if (rows.valueEnd < rows.valueStart) return null;
-    if (!this.curve.isPaused) this.#sampleHit(rows, files, hash.high ^ space, key);
+    if (!this.curve.isPaused) this.#sampleHit(rows, files, hash.high ^ family.record.number, key);
     return rows;
   }
 

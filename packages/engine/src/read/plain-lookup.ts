@@ -19,6 +19,7 @@ import type { Tables } from '../cache/tables.ts';
 import { type Fences, fencesOf } from './fences.ts';
 import { holdsKey, isCut, isFromLower, spans } from './file-bounds.ts';
 import { deletedUpTo } from './range-deletes.ts';
+import { KEY_BYTES_MAX, type WaveKeys } from './wave-keys.ts';
 
 /** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
 const FOUND_IN_A_ROW = 8;
@@ -60,6 +61,22 @@ export class PlainLookup {
   isIndexed(files: Files, key: Uint8Array, low: number, high: number, writtenUpTo: number): boolean {
     const { oldest, fences } = this.#outlineOf(files);
     return writtenUpTo < oldest && this.#tables.blocks.index.findInRun(fences.run, key, low, high);
+  }
+
+  /** The same of a key of a wave, by the slot that was prefetched for it. */
+  isIndexedAt(
+    slot: number,
+    files: Files,
+    { keys, words }: WaveKeys,
+    place: number,
+    writtenUpTo: number,
+  ): boolean {
+    const { oldest, fences } = this.#outlineOf(files);
+    const { length } = keys[place] as Uint8Array;
+    return (
+      writtenUpTo < oldest &&
+      this.#tables.blocks.index.findAt(slot, fences.run, words, place * KEY_BYTES_MAX, length)
+    );
   }
 
   /**

@@ -16,15 +16,17 @@ import type { Family } from '../catalog/family.ts';
 import { checkOutsideFilter } from '../catalog/filter-guard.ts';
 import type { KeyHashes } from './key-hashes.ts';
 import type { KnownFolds } from './known-folds.ts';
-import type { KnownRows } from './known-rows.ts';
+import type { KnownRow, KnownRows } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
 import { GETS_IN_FLIGHT_MAX } from './lookup-groups.ts';
 import { INDEXED, PlainLookup } from './plain-lookup.ts';
+import { PrefetchedRows } from './prefetched-rows.ts';
 import { expiredUpTo, hasExpired, NO_FLOOR, type ReadTime } from './read-time.ts';
 import { NOT_RESIDENT, peekResolved, runLookup, type UseFound } from './run-lookup.ts';
 import { checkHorizon, latestTime, mayExpire, timeOf } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
+import type { WaveKeys } from './wave-keys.ts';
 
 /** What memory has to say of a key: its value, that it has none, or nothing. */
 export type Peeked = OwnBytes | undefined | typeof NOT_RESIDENT;
@@ -49,15 +51,21 @@ export interface PointContext {
 /** Until so many keys in a row were known, what a lookup begins with is fetched beside what is known: three waits for memory become one. */
 const KNOWN_IN_A_ROW = 4;
 
-/** The rows of so many keys are prefetched together. */
-export const PREFETCHED_MAX = 64;
-/** Their hashes, which each stage narrows down. */
-const prefetched = new Int32Array(2 * PREFETCHED_MAX);
+/** The gets of a wave that read one family as of one time: a settled one above the horizon, or the newest. */
+export interface WaveRead {
+  readonly keys: WaveKeys;
+  /** By place: the shard that a get reads, or nothing if it is not among these. */
+  readonly states: readonly (ShardState | undefined)[];
+  readonly family: Family;
+  readonly asOf: number | undefined;
+  readonly now: number;
+}
 
 /** See the module. For `now` see `nowOf`. */
 export class PointReads {
   readonly #context: PointContext;
   readonly #plain: PlainLookup;
+  readonly #prefetched = new PrefetchedRows();
   readonly #spare: Lookup[] = [];
   /** Of the key that is looked for. */
   readonly #hash: Hash64 = { low: 0, high: 0 };
@@ -76,15 +84,29 @@ export class PointReads {
     this.#plain = new PlainLookup(context.tables);
   }
 
-  /**
-   * Has the processor fetch the rows of the keys `[from, to)`, {@link PREFETCHED_MAX} at most, stage by stage: the waits of all keys for memory overlap,
-   * where those of one follow each other (group prefetching; Chen et al., ICDE 2004). Returns how many seem to have a row. Changes no answer.
-   */
-  prefetch({ halves }: KeyHashes, from: number, to: number): number {
+  /** See {@link PrefetchedRows.fetch}. */
+  prefetch(hashes: KeyHashes, from: number, to: number): number {
     const { known, tables } = this.#context;
-    for (let at = 2 * from; at < 2 * to; at += 1) prefetched[at - 2 * from] = halves[at] as number;
-    const unknown = known.prefetchMany(prefetched, to - from);
-    return to - from - unknown + tables.blocks.index.places.prefetchMany(prefetched, unknown);
+    return this.#prefetched.fetch(hashes, from, to, known, tables.blocks.index);
+  }
+
+  /** As {@link PointReads.peekByHash} of the gets of a wave, whose keys were prefetched last. Fills in `values`, which are NOT_RESIDENT at first. */
+  peekWave(read: WaveRead, values: Peeked[]): void {
+    const { keys, states, family, asOf, now } = read;
+    this.#peekKnown(read, values);
+    if (asOf === undefined && !mayExpire(family)) this.#peekIndexed(read, values);
+    for (let place = 0; place < keys.count; place += 1) {
+      const state = states[place];
+      if (values[place] !== NOT_RESIDENT || state === undefined) continue;
+      values[place] = this.peekByHash(
+        state,
+        family,
+        keys.keys[place] as Uint8Array,
+        asOf,
+        now,
+        keys.hashes.at(place),
+      );
+    }
   }
 
   /**
@@ -121,8 +143,7 @@ export class PointReads {
     const { known, tables } = this.#context;
     const files = filesOf(state, family);
     const row = known.find(family, files, asOf ?? state.head.upper, asOf === undefined ? now : 0, key, hash);
-    if (row === null) return undefined;
-    if (row !== undefined) return valueOfWords(row.words, row.valueStart, row.valueEnd);
+    if (row !== undefined) return knownValue(row);
     this.#doubt = KNOWN_IN_A_ROW;
     if (asOf !== undefined || mayExpire(family)) return NOT_RESIDENT;
     const writtenUpTo = known.writtenUpTo(files, hash);
@@ -170,6 +191,46 @@ export class PointReads {
       return await runLookup(lookup, target, key, use, this.#context.turns, signal);
     } finally {
       this.#keep(lookup);
+    }
+  }
+
+  #peekKnown({ keys, states, family, asOf, now }: WaveRead, values: Peeked[]): void {
+    const { known } = this.#context;
+    const { count, places, slots } = this.#prefetched.known;
+    let last: ShardState | undefined;
+    let files = NO_FILES;
+    for (let at = 0; at < count; at += 1) {
+      const place = places[at] as number;
+      const state = states[place];
+      if (state === undefined) continue;
+      if (state !== last) files = filesOf((last = state), family);
+      const row = known.findAt(
+        slots[at] as number,
+        family,
+        files,
+        asOf ?? state.head.upper,
+        asOf === undefined ? now : 0,
+        keys,
+        place,
+      );
+      if (row !== undefined) values[place] = knownValue(row);
+    }
+  }
+
+  #peekIndexed({ keys, states, family }: WaveRead, values: Peeked[]): void {
+    const { known, tables } = this.#context;
+    const { count, places, slots } = this.#prefetched.indexed;
+    let last: ShardState | undefined;
+    let files = NO_FILES;
+    for (let at = 0; at < count; at += 1) {
+      const place = places[at] as number;
+      const state = states[place];
+      if (state === undefined) continue;
+      if (state !== last) files = filesOf((last = state), family);
+      const writtenUpTo = known.writtenUpTo(files, keys.hashes.at(place));
+      if (!this.#plain.isIndexedAt(slots[at] as number, files, keys, place, writtenUpTo)) continue;
+      known.noteMiss(family);
+      values[place] = indexedValue(tables);
     }
   }
 
@@ -268,6 +329,10 @@ export function filesOf({ files }: ShardState, { record }: Family): FamilyFiles 
 /** Makes a version of what a lookup found. */
 export function toVersion(resolved: Resolved): FoundVersion {
   return { value: valueOf(resolved), timestamp: resolved.timestamp };
+}
+
+function knownValue(row: KnownRow | null): OwnBytes | undefined {
+  return row === null ? undefined : valueOfWords(row.words, row.valueStart, row.valueEnd);
 }
 
 /** Returns the value that the hash index shows. */

@@ -49,15 +49,15 @@ import {
   filesOf,
   type Peeked,
   type PointReads,
-  PREFETCHED_MAX,
   type Reach,
   toVersion,
 } from './point-reads.ts';
+import { PREFETCHED_MAX } from './prefetched-rows.ts';
 import { RangeScan, ReadStart, type ScanSource } from './range-scan.ts';
 import { checkStillKept, entryOf, type HistoryPages, readHistory } from './read-history.ts';
 import { NOT_RESIDENT } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
-import { checkedAsOf, nowOf, refuseMilliseconds, truncated } from './time-of-read.ts';
+import { checkedAsOf, checkHorizon, nowOf, refuseMilliseconds, truncated } from './time-of-read.ts';
 import { BYTES_PER_LOOK, FILES_PER_LOOK, type Turns } from './turns.ts';
 
 /** Where a reader gets its views from. */
@@ -342,7 +342,7 @@ export class Reader {
   }
 
   /** Answers those gets of a wave that read the family and the time of the first, where that takes no search. */
-  #peekAll({ count, keys, options, hashes, values }: WaveGets): void {
+  #peekAll({ keys, options, values }: WaveGets): void {
     const first = options[0] as ReadOptions;
     try {
       const family = this.#context.family(first.family);
@@ -350,15 +350,15 @@ export class Reader {
       if (view === undefined || family.record.filter !== undefined) return;
       const asOf = first.asOf === undefined ? undefined : this.#timestampNow(first.asOf, view);
       if (asOf === undefined && first.asOf !== undefined) return;
-      const now = this.#nowOf(family);
-      for (let place = 0; place < count; place += 1) {
+      const states = arrayOfLength<ShardState | undefined>(keys.count);
+      for (let place = 0; place < keys.count; place += 1) {
         const own = options[place] as ReadOptions;
         if (own !== first && (own.family !== first.family || !isSameTime(own.asOf, first.asOf))) continue;
-        const key = keys[place] as Uint8Array;
-        const state = stateOf(view, key);
-        if (asOf !== undefined && asOf > settledTimestamp(state.head)) continue;
-        values[place] = this.#points.peekByHash(state, family, key, asOf, now, hashes.at(place));
+        const state = stateOf(view, keys.keys[place] as Uint8Array);
+        if (asOf !== undefined) checkHorizon(state, family, asOf);
+        if (asOf === undefined || asOf <= settledTimestamp(state.head)) states[place] = state;
       }
+      this.#points.peekWave({ keys, states, family, asOf, now: this.#nowOf(family) }, values);
     } catch {
       // Those that are left are made one by one: whom the error concerns meets it again.
     }

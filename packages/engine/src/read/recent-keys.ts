@@ -17,6 +17,8 @@ import { NEVER } from '@clortho/sst';
 
 /** Three are set for a key, in one word: of the others, one in a hundred seems to be there when a filter is full. */
 const BITS_PER_KEY = 16;
+/** In the small pair a mistake opens a run: there it is one in five hundred. */
+const SMALL_BITS_PER_KEY = 32;
 /** All words are gone through at once when a filter is full. */
 const WORDS_MAX = 2 ** 19;
 /** Of the large pair, for the small one. */
@@ -29,8 +31,8 @@ export class RecentKeys {
 
   /** Knows nothing yet, and will take `bytesMax` bytes and a 32nd more at most, if those are 256 or more. */
   constructor(bytesMax: number) {
-    this.#large = new FilterPair(bytesMax);
-    this.#small = new FilterPair(SMALL_FRACTION * bytesMax);
+    this.#large = new FilterPair(bytesMax, BITS_PER_KEY);
+    this.#small = new FilterPair(SMALL_FRACTION * bytesMax, SMALL_BITS_PER_KEY);
   }
 
   /** Takes in a key. Timestamps may come in any order. */
@@ -44,6 +46,11 @@ export class RecentKeys {
     this.#large.prefetch(low);
   }
 
+  /** The same for `count` hashes, side by side: `hashes` has the low and the high half of each. */
+  prefetchMany(hashes: Int32Array, count: number): void {
+    this.#large.prefetchMany(hashes, count);
+  }
+
   /** Returns a timestamp above which a key was not taken in; `NEVER` if it may have been just now. */
   writtenUpTo(low: number, high: number): number {
     const upTo = this.#large.writtenUpTo(low, high);
@@ -54,6 +61,7 @@ export class RecentKeys {
 class FilterPair {
   /** How many words a filter has, a power of two. */
   readonly #words: number;
+  readonly #keysMax: number;
   /** The words of both filters in turns, so that a key has one place of memory: the newer one's, the older one's. */
   #filters: Int32Array | undefined;
   /** All keys that were written above this timestamp are in the newer filter, … */
@@ -63,14 +71,15 @@ class FilterPair {
   #last = 0;
   #count = 0;
 
-  constructor(bytesMax: number) {
+  constructor(bytesMax: number, bitsPerKey: number) {
     this.#words = 2 ** Math.floor(Math.log2(Math.min(WORDS_MAX, Math.max(1, bytesMax / 8))));
+    this.#keysMax = (32 * this.#words) / bitsPerKey;
   }
 
   add(low: number, high: number, timestamp: number): void {
     this.#filters ??= new Int32Array(2 * this.#words);
     const filters = this.#filters;
-    if (this.#count >= (this.#words * 32) / BITS_PER_KEY) this.#turn(filters);
+    if (this.#count >= this.#keysMax) this.#turn(filters);
     const newer = 2 * (low & (this.#words - 1));
     const word = (filters[newer] as number) | bitsOf(high);
     // A key that is written again and again takes no more room.
@@ -81,6 +90,15 @@ class FilterPair {
 
   prefetch(low: number): void {
     if (this.#filters !== undefined) fetched[0] = this.#filters[2 * (low & (this.#words - 1))] as number;
+  }
+
+  prefetchMany(hashes: Int32Array, count: number): void {
+    const filters = this.#filters;
+    if (filters === undefined) return;
+    const mask = this.#words - 1;
+    let sum = 0;
+    for (let at = 0; at < 2 * count; at += 2) sum ^= filters[2 * ((hashes[at] as number) & mask)] as number;
+    fetched[0] = sum;
   }
 
   writtenUpTo(low: number, high: number): number {

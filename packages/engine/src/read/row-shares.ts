@@ -71,8 +71,13 @@ export class RowShares {
   }
 
   /** See {@link RowCache.prefetchMany}; of the first share. */
-  prefetchMany(hashes: Int32Array, count: number): number {
-    return this.#first.prefetchMany(hashes, count);
+  prefetchMany(hashes: Int32Array, count: number, found: Int32Array): void {
+    this.#first.prefetchMany(hashes, count, found);
+  }
+
+  /** See {@link RowCache.findAt}; returns the first share if it shows the row. */
+  findAt(slot: number, space: number, keys: DataView, start: number, length: number): RowCache | undefined {
+    return this.#first.findAt(slot, space, keys, start, length) ? this.#first : undefined;
   }
 
   /** Returns the cache that has the row of a key, and shows it. */

@@ -71,7 +71,7 @@ describe('waves', () => {
   it('make only those gets by themselves that were not answered together, wave after wave', async () => {
     const { waves } = newWaves(
       (key) => encodeUtf8(`alone ${key[0]}`) as Uint8Array<ArrayBuffer>,
-      ({ count, keys, values }) => {
+      ({ keys: { count, keys }, values }) => {
         for (const [place, [first = 0]] of keys.slice(0, count).entries())
           if (first % 3 > 0)
             values[place] = first % 3 === 1 ? undefined : new Uint8Array(encodeUtf8(`${first}`));
@@ -198,6 +198,48 @@ describe('a store with many callers', () => {
     expect(Math.min(hashIndex.hits, alone.mock.calls.length)).toBeGreaterThan(100);
   });
 
+  /** Each wave has keys from all over. */
+  async function getAll(store: Store, options?: ReadOptions): Promise<unknown[]> {
+    const values: unknown[] = [];
+    const get = async (step: number): Promise<void> => {
+      const number = (step * 2311) % ROWS;
+      values[number] = text(await store.get(keyOf(number), options));
+    };
+    for (let from = 0; from < ROWS; from += 150)
+      await Promise.all(Array.from({ length: 150 }, (_, step) => get(from + step)));
+    return values;
+  }
+
+  it.each(['this', 'another'])(
+    'reads by the slots of all shards, but not what %s handle has deleted in one',
+    async (who) => {
+      const url = `memory:slots-beside-${who}`;
+      const { store, timestamp } = await newStore(
+        { cacheBytes: 8 * 2 ** 20, refreshMs: 600_000, shards: ['k3'] },
+        url,
+      );
+      await using other = await open(url, { compaction: 'manual' });
+      await getAll(store);
+      using again = vi.spyOn(PointReads.prototype, 'peekByHash');
+      const before = await store.stats();
+      await getAll(store);
+      const { rowCache, hashIndex } = await store.stats();
+      expect(
+        Math.min(rowCache.hits - before.rowCache.hits, hashIndex.hits - before.hashIndex.hits),
+      ).toBeGreaterThan(1000);
+      expect(again.mock.calls.length).toBeLessThan(ROWS / 10);
+      const numbers = Array.from({ length: ROWS }, (_, number) => number);
+      const isDeleted = (number: number): boolean => number >= 4000 && number % 7 === 0;
+      const deletes = numbers.filter(isDeleted).map((one) => ({ type: 'del' as const, key: keyOf(one) }));
+      const { token } = await (who === 'this' ? store : other).write(deletes);
+      await store.get('k', { atLeast: token });
+      expect(await getAll(store)).toEqual(
+        numbers.map((one) => (isDeleted(one) ? undefined : `default ${one}`)),
+      );
+      expect(new Set(await getAll(store, { asOf: timestamp - 1 }))).toEqual(new Set([undefined]));
+    },
+  );
+
   it('reads as of Dates, of which some are the same', async () => {
     let nowMs = Date.now();
     const clock = { ...systemClock, now: () => 1000 * nowMs };
@@ -215,17 +257,20 @@ describe('a store with many callers', () => {
     expect(values.map(text)).toEqual(['new', 'default 1', 'new']);
   });
 
-  it('judges the known rows of a wave by the clock', async () => {
+  it('judges the rows of a wave by the clock, known ones and those of the hash index', async () => {
     let aheadMicros = 0;
     const clock = { ...systemClock, now: () => systemClock.now() + aheadMicros };
     const { store, prefetched } = await newStore({
       clock,
+      cacheBytes: 8 * 2 ** 20,
       refreshMs: 3_600_000,
       families: { default: { ttlMs: 600_000 }, other: {} },
     });
+    for (let round = 0; round < 2; round += 1) await getAll(store);
+    const before = prefetched();
     aheadMicros = 601_000_000;
-    expect(new Set(await getSome(store))).toEqual(new Set([undefined]));
-    expect(prefetched()).toBe(100);
+    expect(new Set(await getAll(store))).toEqual(new Set([undefined]));
+    expect(prefetched() - before).toBeGreaterThan(0.9 * ROWS);
   });
 
   it('reads a wave as of an external time that only another handle has seen', async () => {

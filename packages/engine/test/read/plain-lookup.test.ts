@@ -27,6 +27,7 @@ import { open } from '../../src/index.ts';
 import { holdsKey } from '../../src/read/file-bounds.ts';
 import { INDEXED, PlainLookup } from '../../src/read/plain-lookup.ts';
 import { NO_FLOOR } from '../../src/read/read-time.ts';
+import { WaveKeys } from '../../src/read/wave-keys.ts';
 import { newBackends } from '../support/backends.ts';
 
 const KEYS = 24;
@@ -65,6 +66,21 @@ function isIndexed(lookup: PlainLookup, files: Omit<FamilyFiles, 'history'>, num
   const [key, hash] = [keyOf(number), { low: 0, high: 0 }];
   hashBytes(key, 0, key.length, hash);
   return lookup.isIndexed(files, key, hash.low | 0, hash.high | 0, 0);
+}
+
+/** Asks for a key of a wave in the slot that is prefetched for that of a number. */
+function isIndexedAt(
+  lookup: PlainLookup,
+  index: HashIndex,
+  files: FamilyFiles,
+  number: number,
+  key = keyOf(number),
+): boolean {
+  const [keys, slots] = [new WaveKeys(), new Int32Array(1)];
+  keys.add(keyOf(number));
+  index.places.prefetchMany(keys.hash().halves, 1, slots);
+  const [slot = -1] = slots;
+  return slot >= 0 && lookup.isIndexedAt(slot, files, keys, keys.add(key), 0);
 }
 
 function lookupIn(ssts: ReadonlyMap<string, Sst>, standIns: StandIns): PlainLookup {
@@ -167,36 +183,52 @@ it('passes over runs that came after the last write of a key, but not over their
   expect(lookUp([{ ...run, rangeAt: 1 }, run], 98).slice(0, 2)).toEqual([1, 'none']);
 });
 
-it('asks the index for all of current, and is shown no row that bounds hide, or another run has', async () => {
-  const { bytes, summary } = encodeSst(PUTS);
-  const tree = { id: 'file', family: 0, tier: 'current', level: 0, run: 0, uniform: false } as const;
-  const whole = fileEntryOf(summary, tree);
-  const cut = fc.tuple(fc.nat(KEYS), fc.nat(KEYS)).map(([one, other]) => {
-    return [{ ...whole, lower: keyOf(Math.min(one, other)), upper: keyOf(Math.max(one, other)) }];
-  });
-  const run = fc.oneof(cut, fc.constant([whole]), fc.constant<FileEntry[]>([]));
-  const read = fc.tuple(fc.nat(2), fc.nat(KEYS));
-  let direct = 0;
-  await fc.assert(
-    fc.property(fc.tuple(run, run, run), fc.array(read, { minLength: 50, maxLength: 50 }), (runs, reads) => {
-      const sst = Sst.openBytes(bytes);
-      const index = newIndex();
-      const tables = { blocks: { index }, standIns: new StandIns(), get: () => sst } as unknown as Tables;
-      const lookup = new PlainLookup(tables);
-      const states = runs.map((current): FamilyFiles => ({ delta: [], current, history: [] }));
-      while (index.stats.rows === 0) find(lookup, { delta: [], current: [whole] }, 0, 0);
-      for (const [state, number] of reads) {
-        const files = states[state] as FamilyFiles;
-        const isShown = number < KEYS && files.current.some((file) => holdsKey(file, keyOf(number)));
-        const isDirect = isIndexed(lookup, files, number);
-        if (isDirect) expect(index.places.valueWords.getUint8(index.places.valueStart)).toBe(number);
-        expect(isDirect || find(lookup, files, number, 0) !== END).toBe(isShown);
-        direct += Number(isDirect);
-      }
-    }),
-  );
-  expect(direct).toBeGreaterThan(100);
-});
+it.each([false, true])(
+  'asks the index for all of current, and is shown no row that bounds hide, or another run has; by slots: %s',
+  async (atSlots) => {
+    const { bytes, summary } = encodeSst(PUTS);
+    const tree = { id: 'file', family: 0, tier: 'current', level: 0, run: 0, uniform: false } as const;
+    const whole = fileEntryOf(summary, tree);
+    const cut = fc.tuple(fc.nat(KEYS), fc.nat(KEYS)).map(([one, other]) => {
+      return [{ ...whole, lower: keyOf(Math.min(one, other)), upper: keyOf(Math.max(one, other)) }];
+    });
+    const run = fc.oneof(cut, fc.constant([whole]), fc.constant<FileEntry[]>([]));
+    const read = fc.tuple(fc.nat(2), fc.nat(KEYS));
+    let direct = 0;
+    await fc.assert(
+      fc.property(
+        fc.tuple(run, run, run),
+        fc.array(read, { minLength: 50, maxLength: 50 }),
+        (runs, reads) => {
+          const sst = Sst.openBytes(bytes);
+          const index = newIndex();
+          const tables = { blocks: { index }, standIns: new StandIns(), get: () => sst } as unknown as Tables;
+          const lookup = new PlainLookup(tables);
+          const states = runs.map((current): FamilyFiles => ({ delta: [], current, history: [] }));
+          while (index.stats.rows === 0) find(lookup, { delta: [], current: [whole] }, 0, 0);
+          for (const [state, number] of reads) {
+            const files = states[state] as FamilyFiles;
+            const isShown = number < KEYS && files.current.some((file) => holdsKey(file, keyOf(number)));
+            // The slot of a key has no other, whatever begins or ends alike.
+            for (const other of [
+              keyOf(number + 1),
+              keyOf(number).subarray(0, -1),
+              Uint8Array.of(...keyOf(number), ...keyOf(number + 1)),
+            ])
+              expect(isIndexedAt(lookup, index, files, number, other)).toBe(false);
+            const isDirect = atSlots
+              ? isIndexedAt(lookup, index, files, number)
+              : isIndexed(lookup, files, number);
+            if (isDirect) expect(index.places.valueWords.getUint8(index.places.valueStart)).toBe(number);
+            expect(isDirect || find(lookup, files, number, 0) !== END).toBe(isShown);
+            direct += Number(isDirect);
+          }
+        },
+      ),
+    );
+    expect(direct).toBeGreaterThan(100);
+  },
+);
 
 it('makes no index of range deletes for a key without a row', async () => {
   await using store = await open('memory:', { compaction: 'manual' });

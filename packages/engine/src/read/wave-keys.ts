@@ -1,0 +1,36 @@
+/** Copies of the keys of a wave, in one piece of memory: there they are hashed and compared several bytes at a time. */
+import { KeyHashes } from './key-hashes.ts';
+import { PREFETCHED_MAX } from './prefetched-rows.ts';
+
+/** The hash index has no longer keys. */
+export const KEY_BYTES_MAX = 256;
+
+/** See the module. */
+export class WaveKeys {
+  count = 0;
+  /** The key of a place starts at that many times {@link KEY_BYTES_MAX}. */
+  readonly words: DataView = new DataView(new ArrayBuffer(PREFETCHED_MAX * KEY_BYTES_MAX));
+  /** Views of the same, which serve again for keys of their lengths. */
+  readonly keys: Uint8Array[] = [];
+  /** As of the last {@link WaveKeys.hash}. */
+  readonly hashes: KeyHashes = new KeyHashes(PREFETCHED_MAX);
+
+  /** Takes in a key that there is room for, and returns its place. */
+  add(key: Uint8Array): number {
+    const place = this.count++;
+    let own = this.keys[place];
+    if (own?.length !== key.length)
+      own = this.keys[place] = new Uint8Array(this.words.buffer, place * KEY_BYTES_MAX, key.length);
+    own.set(key);
+    return place;
+  }
+
+  /** Hashes all in one loop: the steps of a hash wait for each other, and those of several do not. */
+  hash(): KeyHashes {
+    for (let place = 0; place < this.count; place += 1) {
+      const start = place * KEY_BYTES_MAX;
+      this.hashes.setWords(place, this.words, start, start + (this.keys[place] as Uint8Array).length);
+    }
+    return this.hashes;
+  }
+}
