@@ -49,6 +49,20 @@ it('stay within their limit, whoever writes at the same time', async () => {
   for (const store of stores) await store.close();
 });
 
+it('take small runs along when they get an object, so that merges are fewer', async () => {
+  await using store = await open('memory:', { tuning: { threads: 0, headFileBytes: 16_000 } });
+  const isIdle = async (): Promise<boolean> => {
+    await new Promise(setImmediate);
+    return (await store.stats()).compaction.running.length === 0;
+  };
+  for (let commit = 0; commit < 300; commit += 1) {
+    await store.put(`k${commit}`, randomBytes(1200));
+    await expect.poll(isIdle, { interval: 1, timeout: 30_000 }).toBe(true);
+  }
+  // They are 45, and would be 54 without that.
+  expect((await store.stats()).compaction.jobs).toBeLessThan(50);
+});
+
 it('are there after a fold, a split and in a snapshot, and leave with the next merge', async () => {
   const backends = newBackends();
   const store = await open('memory:', { ...quiet, ...backends, tuning: { ...quiet.tuning, tailEdits: 3 } });

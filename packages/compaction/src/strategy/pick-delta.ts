@@ -9,7 +9,7 @@
  * So sizes stay about geometric, with a ratio that follows from the number of runs: few commits are written seldom again,
  * and many come to no more runs than few. (To merge what removes most runs for fewest bytes is quadratic: it takes the same
  * small runs again and again.) Runs without objects are the exception: they are so small that a merge costs the same for any of them,
- * and all that are neighbours become one.
+ * and all that are neighbours become one. If that one needs an object, small runs before them go along, which spares those a merge of their own.
  *
  * Invariants:
  * - The inputs are contiguous in age; busy runs end a stretch.
@@ -23,6 +23,10 @@ import { areCrowded, bytesOf, deltaRuns, isContent, type Run, takenRunsMax } fro
 
 /** Runs without objects are few bytes and cost a reader no request: there may be more of them, and fewer merges. */
 const CONTENT_RUN_WEIGHT = 1 / 4;
+/** A run goes along with those if it has no more than so many times the bytes of what is newer, … */
+const ALONG_FACTOR = 3;
+/** … and all have no more than so many times theirs: commits may be waiting. */
+const ALONG_FACTOR_IN_ALL = 8;
 
 /** Returns the merge within the delta tier that is due, if any. */
 export function pickDelta(state: CompactionState, options: KvOptions): MergePlan | undefined {
@@ -30,8 +34,16 @@ export function pickDelta(state: CompactionState, options: KvOptions): MergePlan
   const excess = stretches(runs).reduce((sum, stretch) => sum + weightOf(stretch), 0) - options.deltaRuns;
   if (excess <= 0 && !areCrowded(runs, options)) return undefined;
   const small = longestWithoutObjects(runs);
-  if (small.length > 1 && excess <= CONTENT_RUN_WEIGHT * (small.length - 1))
-    return planDelta(state, options, small, `${small.length} delta runs without objects`);
+  if (small.length > 1 && excess <= CONTENT_RUN_WEIGHT * (small.length - 1)) {
+    const along = goingAlong(state, options, runs, small);
+    const others = along.length === 0 ? '' : `, and ${along.length} before them`;
+    return planDelta(
+      state,
+      options,
+      [...along, ...small],
+      `${small.length} delta runs without objects${others}`,
+    );
+  }
   // What is under way will make room. Until then, only what has come since is merged for that.
   const first = excess > 0 ? 0 : runs.findLastIndex(({ isBusy }) => isBusy) + 1;
   const cut = Math.max(first, takenRunsMax(runs, options));
@@ -83,6 +95,30 @@ function longestWithoutObjects(runs: readonly Run[]): readonly Run[] {
     else if (index + 1 - from > length) [start, length] = [from, index + 1 - from];
   }
   return runs.slice(start, start + length);
+}
+
+/**
+ * Returns the neighbours before `small` that are merged with them. None unless those seem to need an object: rows that replace each other
+ * may not, so the run before must be too large to do without one as well, and no merge of theirs may have done without.
+ */
+function goingAlong(
+  { contentBytesMax = Number.POSITIVE_INFINITY }: CompactionState,
+  { inputBytesMax }: KvOptions,
+  runs: readonly Run[],
+  small: readonly Run[],
+): readonly Run[] {
+  let bytes = small.flatMap(({ files }) => files).reduce((sum, file) => sum + file.bytes - file.tailBytes, 0);
+  if (bytes <= contentBytesMax || small.some(({ level }) => level > 0)) return [];
+  const most = Math.min(inputBytesMax, ALONG_FACTOR_IN_ALL * bytes);
+  const end = runs.indexOf(small[0] as Run);
+  let start = end;
+  for (; start > 0; start -= 1) {
+    const older = runs[start - 1] as Run;
+    if (older.isBusy || older.bytes <= contentBytesMax) break;
+    if (older.bytes > ALONG_FACTOR * bytes || bytes + older.bytes > most) break;
+    bytes += older.bytes;
+  }
+  return runs.slice(start, end);
 }
 
 /** Returns the merge within the delta tier that is worth it while nobody writes, of at most `bytesMax`. */

@@ -31,6 +31,8 @@ export interface CompactionState {
   readonly wereDeletesInVain?: boolean | undefined;
   /** Readers keep delta and Current in a cache that is about to overflow: a merge into base would make room. Not by default. */
   readonly fillsCache?: boolean | undefined;
+  /** What a merge of runs without objects makes has none either, up to so many bytes. Any number by default. */
+  readonly contentBytesMax?: number | undefined;
 }
 
 /** A merge or move into base under way: its inputs are left alone, but for other merges into base of other keys. */

@@ -131,6 +131,37 @@ describe('runs without objects', () => {
     expect(strategy(stateWith('oooooohhh'))).toMatchObject({ reason: expect.stringContaining('too many') });
   });
 
+  /** Runs with objects, of these sizes, then five without that have 100 bytes besides their tails; a head takes 99. */
+  const stateBefore = (sizes: readonly number[], level = 0): CompactionState => {
+    const files = sized(...sizes, 30, 30, 30, 30, 30).map((file, index) =>
+      index < sizes.length ? file : { ...file, level, content: new Uint8Array(1) },
+    );
+    return { ...stateOf(files), contentBytesMax: 99 };
+  };
+  const alongIn = (state: CompactionState, chosen = strategy): string[] =>
+    ids(chosen(state)).filter((id) => id < 'd5');
+
+  it.each([
+    ['a run of three times their size', [9000, 9000, 9000, 9000, 300], ['d4']],
+    ['no larger one, nor what is before it', [9000, 9000, 9000, 100, 301], []],
+    ['runs of eight times their size in all', [9000, 9000, 100, 500, 100], ['d2', 'd3', 'd4']],
+    ['no more than that', [9000, 9000, 101, 500, 100], ['d3', 'd4']],
+    ['no run that a head would take', [9000, 9000, 9000, 100, 99], []],
+  ])('take along, where they need an object, %s', (_, sizes, along) => {
+    expect(alongIn(stateBefore(sizes))).toEqual(along);
+    expect(ids(strategy(stateBefore(sizes)))).toHaveLength(5 + along.length);
+  });
+
+  it('take none along where they may need no object, nor what is busy or too much for a merge', () => {
+    const sizes = [9000, 9000, 9000, 100, 100];
+    const state = stateBefore(sizes);
+    expect(alongIn({ ...state, contentBytesMax: undefined })).toEqual([]);
+    expect(alongIn({ ...stateBefore([9000, 9000, 9000, 200, 200]), contentBytesMax: 100 })).toEqual([]);
+    expect(alongIn(stateBefore(sizes, 1))).toEqual([]);
+    expect(alongIn({ ...state, busy: new Set(['d3']) })).toEqual(['d4']);
+    expect(alongIn(state, kvStrategy({ inputBytesMax: 299 }))).toEqual(['d4']);
+  });
+
   it('leave room for two beside any merge that may take long', () => {
     const state = stateWith('ohohohohoh');
     const files = state.files.map((file) => ({ ...file, bytes: 100 }));

@@ -98,6 +98,11 @@ export class HeadRoom {
     return bystanders;
   }
 
+  /** Returns up to how many bytes merges fill a head. */
+  mergedBytesMax(view: StoreView): number {
+    return MERGED_FRACTION * this.#mostIn(view);
+  }
+
   /** Returns how many bytes a merge within the delta of a family may leave in the head: none if an input has an object, or the family is a bystander. */
   forMerge(
     family: number,
@@ -108,7 +113,7 @@ export class HeadRoom {
     if (inputs.some(({ content }) => content === undefined)) return 0;
     if (this.#hasUnwanted(state.files.get(family)?.delta ?? [])) return 0;
     const freed = contentBytesOf(inputs);
-    const most = MERGED_FRACTION * this.#mostIn(view);
+    const most = this.mergedBytesMax(view);
     const taken = contentBytesIn(state) - freed;
     if (taken > most / 2) this.#noteRefusal(state.head.shard, [family]);
     return Math.min(freed, most - taken);

@@ -191,6 +191,7 @@ export class Jobs {
         this.#context.tables.blocks,
         state.files.get(place.family.record.number) ?? NO_FILES,
       ),
+      contentBytesMax: this.#context.heads.mergedBytesMax(view),
       ...judged(state, place.family, files, []),
       ...underWay([...running, ...look.leftAlone(state)]),
     };
