@@ -49,7 +49,6 @@ const WAVES_MAX = 32;
 const SPARE_WAVES_MAX = 8;
 /** In place of the options of a get that was made: their signal may hold anything. */
 const LET_GO: ReadOptions = {};
-const UNANSWERED: readonly Peeked[] = Array.from({ length: PREFETCHED_MAX }, () => NOT_RESIDENT);
 
 /** See the module. */
 export class GetWaves {
@@ -106,7 +105,7 @@ export class GetWaves {
     const turn = this.#turns.look();
     if (turn !== undefined) await turn;
     const wave = this.#waiting.shift() as Wave;
-    const earned = 2 * this.#points.prefetch(wave.keys.hash(), 0, wave.keys.count) - WAVE_COST;
+    const earned = 2 * this.#points.prefetch(wave.keys.hash(), wave.keys.count) - WAVE_COST;
     this.#credit = Math.min(CREDIT_MAX, Math.max(0, this.#credit) + earned);
     await wave.release();
     if (this.#spare.length < SPARE_WAVES_MAX) this.#spare.push(wave);
@@ -117,8 +116,7 @@ export class GetWaves {
 class Wave implements WaveGets {
   readonly keys = new WaveKeys();
   readonly options: ReadOptions[] = [];
-  /** Made anew for every release: V8 takes note of each new value that is put into an old array. */
-  values: Peeked[] = UNANSWERED.slice(0, 0);
+  values: Peeked[] = this.keys.unanswered();
   readonly #getter: Getter;
   #next = 0;
   #released: Promise<void> = Promise.resolve();
@@ -143,7 +141,7 @@ class Wave implements WaveGets {
 
   /** Whoever awaits the result goes on when all gets were made. */
   release(): Promise<void> {
-    this.values = UNANSWERED.slice(0, this.keys.count);
+    this.values = this.keys.unanswered();
     this.#getter.peekAll(this);
     this.#resolve();
     return this.#released;

@@ -51,10 +51,10 @@ export interface PointContext {
 /** Until so many keys in a row were known, what a lookup begins with is fetched beside what is known: three waits for memory become one. */
 const KNOWN_IN_A_ROW = 4;
 
-/** The gets of a wave that read one family as of one time: a settled one above the horizon, or the newest. */
+/** The keys of a wave that read one family as of one time: a settled one above the horizon, or the newest. */
 export interface WaveRead {
   readonly keys: WaveKeys;
-  /** By place: the shard that a get reads, or nothing if it is not among these. */
+  /** By place: the shard of a key, or nothing if it is not among these. */
   readonly states: readonly (ShardState | undefined)[];
   readonly family: Family;
   readonly asOf: number | undefined;
@@ -85,16 +85,21 @@ export class PointReads {
   }
 
   /** See {@link PrefetchedRows.fetch}. */
-  prefetch(hashes: KeyHashes, from: number, to: number): number {
+  prefetch(hashes: KeyHashes, count: number): number {
     const { known, tables } = this.#context;
-    return this.#prefetched.fetch(hashes, from, to, known, tables.blocks.index);
+    return this.#prefetched.fetch(hashes, count, known, tables.blocks.index);
   }
 
-  /** As {@link PointReads.peekByHash} of the gets of a wave, whose keys were prefetched last. Fills in `values`, which are NOT_RESIDENT at first. */
+  /** As {@link PointReads.peekByHash} of the keys that were prefetched last, where their slots answer. Fills in `values`, which are NOT_RESIDENT at first. */
+  peekBySlots(read: WaveRead, values: Peeked[]): void {
+    this.#peekKnown(read, values);
+    if (read.asOf === undefined && !mayExpire(read.family)) this.#peekIndexed(read, values);
+  }
+
+  /** The same, and then by their hashes. */
   peekWave(read: WaveRead, values: Peeked[]): void {
     const { keys, states, family, asOf, now } = read;
-    this.#peekKnown(read, values);
-    if (asOf === undefined && !mayExpire(family)) this.#peekIndexed(read, values);
+    this.peekBySlots(read, values);
     for (let place = 0; place < keys.count; place += 1) {
       const state = states[place];
       if (values[place] !== NOT_RESIDENT || state === undefined) continue;

@@ -35,16 +35,16 @@ export class PrefetchedRows {
   readonly #places = new Int32Array(PREFETCHED_MAX);
   readonly #hashes = new Int32Array(2 * PREFETCHED_MAX);
 
-  /** Has the processor fetch the rows of the keys `[from, to)`, {@link PREFETCHED_MAX} at most. Returns how many seem to have one. */
-  fetch({ halves }: KeyHashes, from: number, to: number, known: KnownRows, index: HashIndex): number {
+  /** Has the processor fetch the rows of so many keys, {@link PREFETCHED_MAX} at most. Returns how many seem to have one. */
+  fetch({ halves }: KeyHashes, count: number, known: KnownRows, index: HashIndex): number {
     const hashes = this.#hashes;
-    for (let place = from; place < to; place += 1) this.#places[place - from] = place;
-    for (let at = 2 * from; at < 2 * to; at += 1) hashes[at - 2 * from] = halves[at] as number;
-    known.prefetchMany(hashes, to - from, this.known.slots);
-    const unknown = this.#sortOut(this.known, to - from);
+    for (let place = 0; place < count; place += 1) this.#places[place] = place;
+    for (let at = 0; at < 2 * count; at += 1) hashes[at] = halves[at] as number;
+    known.prefetchMany(hashes, count, this.known.slots);
+    const unknown = this.#sortOut(this.known, count);
     known.prefetchWritten(hashes, unknown);
     index.places.prefetchMany(hashes, unknown, this.indexed.slots);
-    return to - from - this.#sortOut(this.indexed, unknown);
+    return count - this.#sortOut(this.indexed, unknown);
   }
 
   /** Makes candidates of those of the keys that are left for which there is a slot. Returns how many are left then. */

@@ -59,6 +59,7 @@ import { NOT_RESIDENT } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
 import { checkedAsOf, checkHorizon, nowOf, refuseMilliseconds, truncated } from './time-of-read.ts';
 import { BYTES_PER_LOOK, FILES_PER_LOOK, type Turns } from './turns.ts';
+import { KEY_BYTES_MAX, WaveKeys } from './wave-keys.ts';
 
 /** Where a reader gets its views from. */
 export interface ViewSource extends ScanSource {
@@ -109,6 +110,9 @@ const KEYS_AT_ONCE_MAX = 1000;
 const KEYS_PER_LOOK = 16;
 /** The rows of fewer keys are not prefetched. */
 const PREFETCHED_MIN = 8;
+
+/** For the next `getMany`. One that is under way has taken it: a merge operator may read, too. */
+let spareWave: WaveKeys | undefined;
 
 /** See the module. */
 export class Reader {
@@ -233,7 +237,7 @@ export class Reader {
     if (options !== NO_OPTIONS) checkReadNames(options);
     throwIfAborted(options.signal);
     checkKeys(keys);
-    const { turns, clock } = this.#context;
+    const { turns } = this.#context;
     const turn = turns.wait(keys.length);
     if (turn !== undefined || keys.length > KEYS_AT_ONCE_MAX)
       return this.#loadMany(new KeyList(keys), ownedRead(options), turn);
@@ -242,20 +246,8 @@ export class Reader {
     for (let at = 0; at < keys.length; at += 1) all[at] = keyBytes(keys[at] as Bytes);
     const start = this.#startNow(options, all);
     if (start === undefined) return this.#loadMany(new KeyList(all), ownedRead(options));
-    const family = this.#context.family(options.family);
-    const values = arrayOfLength<OwnBytes | undefined>(all.length);
-    const now = this.#nowOf(family);
-    const pace = new Pace(clock, KEYS_PER_LOOK);
-    const hashes = all.length < PREFETCHED_MIN ? undefined : new KeyHashes(all.length);
-    for (const [index, key] of all.entries()) {
-      if (hashes !== undefined && index % PREFETCHED_MAX === 0) this.#prefetch(all, index, hashes);
-      const state = stateOf(start.view, key);
-      const found = this.#points.peek(state, family, key, start.timestamp, now, 'memory', hashes?.at(index));
-      if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, family, state)))
-        return this.#loadMany(new KeyList(all), ownedRead(options), turns.goOn(all.length));
-      values[index] = found;
-    }
-    return values;
+    const values = this.#peekMany(all, this.#context.family(options.family), start);
+    return values ?? this.#loadMany(new KeyList(all), ownedRead(options), turns.goOn(all.length));
   }
 
   /** Scans a range; `check` is called before anything is handed out. */
@@ -364,11 +356,59 @@ export class Reader {
     }
   }
 
-  /** Hashes the next keys, from a place on, and prefetches their rows. */
-  #prefetch(keys: readonly Uint8Array[], from: number, hashes: KeyHashes): void {
-    const to = Math.min(from + PREFETCHED_MAX, keys.length);
-    for (let place = from; place < to; place += 1) hashes.set(place, keys[place] as Uint8Array);
-    this.#points.prefetch(hashes, from, to);
+  /** Returns the values of keys, wave by wave, unless memory cannot answer one, or all take too long. */
+  #peekMany(
+    keys: readonly Uint8Array[],
+    family: Family,
+    start: ReadStart,
+  ): (OwnBytes | undefined)[] | undefined {
+    checkOutsideFilter();
+    const values = arrayOfLength<OwnBytes | undefined>(keys.length);
+    const now = this.#nowOf(family);
+    const pace = new Pace(this.#context.clock, KEYS_PER_LOOK);
+    const hasWaves = keys.length >= PREFETCHED_MIN && keys.every(({ length }) => length <= KEY_BYTES_MAX);
+    const wave = hasWaves ? (spareWave ?? new WaveKeys()) : undefined;
+    if (hasWaves) spareWave = undefined;
+    let bySlots: readonly Peeked[] | undefined;
+    let index = 0;
+    for (; index < keys.length; index += 1) {
+      const place = index % PREFETCHED_MAX;
+      if (wave !== undefined && place === 0)
+        bySlots = this.#peekBySlots(wave, keys, index, family, start, now);
+      const key = keys[index] as Uint8Array;
+      const state = stateOf(start.view, key);
+      let found = bySlots === undefined ? NOT_RESIDENT : bySlots[place];
+      if (found === NOT_RESIDENT)
+        found = this.#points.peek(state, family, key, start.timestamp, now, 'memory', wave?.hashes.at(place));
+      if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, family, state))) break;
+      values[index] = found;
+    }
+    spareWave ??= wave;
+    return index === keys.length ? values : undefined;
+  }
+
+  /** Makes a wave of the next keys, from a place on, and returns the values that their slots have. A row filter may take long: it is asked key by key. */
+  #peekBySlots(
+    wave: WaveKeys,
+    keys: readonly Uint8Array[],
+    from: number,
+    family: Family,
+    { view, timestamp: asOf }: ReadStart,
+    now: number,
+  ): Peeked[] {
+    const states = arrayOfLength<ShardState>(Math.min(PREFETCHED_MAX, keys.length - from));
+    wave.count = 0;
+    for (let place = 0; place < states.length; place += 1) {
+      const key = keys[from + place] as Uint8Array;
+      const state = stateOf(view, key);
+      if (asOf !== undefined) checkHorizon(state, family, asOf);
+      states[wave.add(key)] = state;
+    }
+    this.#points.prefetch(wave.hash(), wave.count);
+    const values: Peeked[] = wave.unanswered();
+    if (family.record.filter === undefined)
+      this.#points.peekBySlots({ keys: wave, states, family, asOf, now }, values);
+    return values;
   }
 
   /** Yields keys, and prefetches the rows of the next ones. */
@@ -378,8 +418,9 @@ export class Reader {
     let left = keys.length;
     for (const key of keys) {
       left -= 1;
+      hashes.set(next.length, key);
       if (next.push(key) < PREFETCHED_MAX && left > 0) continue;
-      this.#prefetch(next, 0, hashes);
+      this.#points.prefetch(hashes, next.length);
       for (const one of next) yield one;
       next.length = 0;
     }

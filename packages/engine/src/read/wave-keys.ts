@@ -1,9 +1,12 @@
-/** Copies of the keys of a wave, in one piece of memory: there they are hashed and compared several bytes at a time. */
+/** Copies of the keys of a wave, of gets or of a `getMany`, in one piece of memory: there they are hashed and compared several bytes at a time. */
 import { KeyHashes } from './key-hashes.ts';
 import { PREFETCHED_MAX } from './prefetched-rows.ts';
+import { NOT_RESIDENT } from './run-lookup.ts';
 
 /** The hash index has no longer keys. */
 export const KEY_BYTES_MAX = 256;
+
+const UNANSWERED = Array.from({ length: PREFETCHED_MAX }, (): typeof NOT_RESIDENT => NOT_RESIDENT);
 
 /** See the module. */
 export class WaveKeys {
@@ -23,6 +26,11 @@ export class WaveKeys {
       own = this.keys[place] = new Uint8Array(this.words.buffer, place * KEY_BYTES_MAX, key.length);
     own.set(key);
     return place;
+  }
+
+  /** Returns a new array for their values: V8 takes note of each new value that is put into an old one. */
+  unanswered(): (typeof NOT_RESIDENT)[] {
+    return UNANSWERED.slice(0, this.count);
   }
 
   /** Hashes all in one loop: the steps of a hash wait for each other, and those of several do not. */

@@ -9,13 +9,15 @@ import { PointReads } from '../../src/read/point-reads.ts';
 import { codeOf, text } from '../support/answers.ts';
 
 const KEY = encodeUtf8('key');
+/** With it no turn is ever over. */
+const STOPPED = { ...systemClock, monotonic: () => 0 };
 
 /** Waves over nothing: every key has a row, or none has. */
 function newWaves(get: Getter['get'] = () => undefined, peekAll: Getter['peekAll'] = () => undefined) {
   const world = { hasRows: true, sizes: [] as number[], turn: undefined as Promise<void> | undefined };
-  const prefetch = (_: unknown, from: number, to: number): number => {
-    world.sizes.push(to - from);
-    return world.hasRows ? to - from : 0;
+  const prefetch = (_: unknown, count: number): number => {
+    world.sizes.push(count);
+    return world.hasRows ? count : 0;
   };
   const waves = new GetWaves({ prefetch }, { look: () => world.turn }, { get, peekAll });
   /** Returns the share of so many gets that have joined. */
@@ -362,6 +364,38 @@ describe('a store with many callers', () => {
     expect(prefetched() - again).toBeGreaterThan(0.9 * ROWS);
   });
 
+  it('answers a getMany by slots, but for long keys, and not below the horizon', async () => {
+    const { store, timestamp } = await newStore({ clock: STOPPED });
+    const numbers = Array.from({ length: 100 }, (_, number) => number);
+    const [keys, values] = [numbers.map(keyOf), numbers.map((one) => `default ${one}`)];
+    using alone = vi.spyOn(PointReads.prototype, 'peek');
+    for (const asOf of [undefined, timestamp])
+      expect((await store.getMany(keys, { asOf })).map(text)).toEqual(values);
+    expect(alone).not.toHaveBeenCalled();
+    const long = 'l'.repeat(257);
+    await store.truncateHistory((await store.put(long, 'long')).timestamp);
+    for (let round = 0; round < 2; round += 1)
+      expect((await store.getMany([long, ...keys])).map(text)).toEqual(['long', ...values]);
+    expect(await codeOf(() => store.getMany(keys, { asOf: timestamp }))).toBe('CLORTHO_HISTORY_TRUNCATED');
+  });
+
+  it('keeps the keys of a getMany while a merge operator makes another', async () => {
+    const { store } = await newStore({ clock: STOPPED });
+    const inner: Promise<unknown>[] = [];
+    const keys = Array.from({ length: 20 }, (_, number) => keyOf(number));
+    const merge = (older: Uint8Array): Uint8Array => {
+      inner.push(store.getMany(keys.map((key) => `not ${key}`)));
+      return older;
+    };
+    const family = await store.createFamily('merged', { merge: { name: 'first', version: 1, merge } });
+    await Promise.all(keys.map((key) => family.put(key, key)));
+    await Promise.all(keys.map((key) => family.merge(key, 'operand')));
+    await store.getMany(keys);
+    inner.length = 0;
+    expect((await family.getMany(keys)).map(text)).toEqual(keys);
+    expect(await Promise.all(inner)).not.toEqual([]);
+  });
+
   it('refuses a get of a row filter, which would call that again', async () => {
     const { store } = await newStore();
     const inner: Promise<string>[] = [];
@@ -377,9 +411,9 @@ describe('a store with many callers', () => {
   });
 
   it('fails a get alone, and answers those that were made before it was closed', async () => {
-    // No turn is ever over: who waits for the next may find the store closed.
+    // Who waits for the next turn may find the store closed.
     const { store, prefetched } = await newStore({
-      clock: { ...systemClock, monotonic: () => 0 },
+      clock: STOPPED,
       tuning: { headFileBytes: 0, threads: 0 },
     });
     const refused = codeOf(() => store.get('k0', { family: 'none' }));
