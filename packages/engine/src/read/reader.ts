@@ -110,6 +110,8 @@ const KEYS_AT_ONCE_MAX = 1000;
 const KEYS_PER_LOOK = 16;
 /** The rows of fewer keys are not prefetched. */
 const PREFETCHED_MIN = 8;
+/** A `getMany` that has to load begins anew, and what it has read until then counts twice with the caches: so many after it read no key ahead of its turn. */
+const DOUBTFUL_CALLS = 8;
 
 /** For the next `getMany`. One that is under way has taken it: a merge operator may read, too. */
 let spareWave: WaveKeys | undefined;
@@ -119,6 +121,8 @@ export class Reader {
   readonly #context: ReaderContext;
   readonly #points: PointReads;
   readonly #waves: GetWaves | undefined;
+  /** How many of the {@link DOUBTFUL_CALLS} are left. */
+  #doubt = 0;
 
   readonly #beginScan: BeginScan = (options) => {
     const interval = keyIntervalOf(options);
@@ -380,10 +384,12 @@ export class Reader {
       let found = bySlots === undefined ? NOT_RESIDENT : bySlots[place];
       if (found === NOT_RESIDENT)
         found = this.#points.peek(state, family, key, start.timestamp, now, 'memory', wave?.hashes.at(place));
+      if (found === NOT_RESIDENT) this.#doubt = DOUBTFUL_CALLS + 1;
       if (found === NOT_RESIDENT || pace.isDue(stepsOf(found, family, state))) break;
       values[index] = found;
     }
     spareWave ??= wave;
+    this.#doubt = Math.max(0, this.#doubt - 1);
     return index === keys.length ? values : undefined;
   }
 
@@ -406,7 +412,7 @@ export class Reader {
     }
     this.#points.prefetch(wave.hash(), wave.count);
     const values: Peeked[] = wave.unanswered();
-    if (family.record.filter === undefined)
+    if (family.record.filter === undefined && this.#doubt === 0)
       this.#points.peekBySlots({ keys: wave, states, family, asOf, now }, values);
     return values;
   }
