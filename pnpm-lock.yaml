@@ -10,8 +10,8 @@ catalogs:
       specifier: 3.1200.0
       version: 3.1200.0
     '@aws-sdk/client-s3':
-      specifier: 3.1203.0
-      version: 3.1203.0
+      specifier: 3.1204.0
+      version: 3.1204.0
     '@aws-sdk/credential-provider-node':
       specifier: 3.973.8
       version: 3.973.8
@@ -351,7 +351,7 @@ importers:
     dependencies:
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
-        version: 3.1203.0
+        version: 3.1204.0
       '@aws-sdk/credential-provider-node':
         specifier: 'catalog:'
         version: 3.973.8
@@ -376,7 +376,7 @@ importers:
         version: 3.1200.0
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
-        version: 3.1203.0
+        version: 3.1204.0
       '@aws-sdk/credential-provider-node':
         specifier: 'catalog:'
         version: 3.973.8
@@ -550,16 +550,16 @@ packages:
     resolution: {integrity: sha512-9ytjzGwxjm9Uz7I9avfbt5vlQt6uk9uRRESzJjqrznl6WKvI6dwYTo+vJ3U02Wrq/mR3iql/PzhvHhKdJIAjDQ==}
     engines: {node: '>=20'}
 
-  '@aws-sdk/checksums@3.1003.4':
-    resolution: {integrity: sha512-8KJJ3FKqOOENaWklLe1FL3utviOVGaDll4xjaftbK+4Jdb+QfSIqj6XYfQMof+rNgviGOQHWyTLDpVd9P7uwig==}
+  '@aws-sdk/checksums@3.1003.5':
+    resolution: {integrity: sha512-7wFeGP5RNSD/GUNU8bRSppjz+RZ7MNLherIveMqWFmkIG/5+5VszP5L6MOAD7P78YGLSzkRzik5VaT5DU9gNlA==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/client-dynamodb@3.1200.0':
     resolution: {integrity: sha512-5fyYLu1VXcKPyCaDvfKH9IqvPUPe0NIIFzD6NpHazAAGHTDdon7NaLTa6ANkYJWMrWeVX18kccY3F6tK1EwKfg==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/client-s3@3.1203.0':
-    resolution: {integrity: sha512-M2mAMO5U1wbZ1Zp+pXkAMy41/eWqwvNpvgXJWu/xozbInScBKukNfc3bo9SfN2/Sabh+IO6+jPfYXoN8W48Evw==}
+  '@aws-sdk/client-s3@3.1204.0':
+    resolution: {integrity: sha512-RGhmTiV+g0eqdzm54GEszRmWbxqChF0tqXYS26jG8qg+WCEov8Al1ULTb5HF6j2X2dkEjg8MBN53IGz5xNxp4A==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/core@3.982.7':
@@ -610,8 +610,8 @@ packages:
     resolution: {integrity: sha512-6rw7NnXFi9tbAGwXkzbF/ujYzCgvsm1Gyj280zI7sKgMkrFPO2KcAetIkc98kKDKUeDYKFjChpohuWR88QPPxQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/middleware-sdk-s3@3.972.104':
-    resolution: {integrity: sha512-J1sA7undUbRc7F2wG9/IT5vVS1CDVSqE2gwP0Q0pYKw7F9JmWZWULih27NP6eq8UwA1u3cP8SdTS0sh2zY5Xvg==}
+  '@aws-sdk/middleware-sdk-s3@3.972.105':
+    resolution: {integrity: sha512-1y6tqHjLXZ9Hej8hb6Diqgf3WLQ6TupEe7orqZdNrIZWOuedxD7Halb4Cmz8u7mAGq4bJDzt8A58/m25UJFMNA==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/nested-clients@3.998.15':
@@ -2791,7 +2791,7 @@ snapshots:
       typescript: 5.6.1-rc
       validate-npm-package-name: 5.0.1
 
-  '@aws-sdk/checksums@3.1003.4':
+  '@aws-sdk/checksums@3.1003.5':
     dependencies:
       '@aws-sdk/core': 3.982.7
       '@aws-sdk/types': 3.975.5
@@ -2812,12 +2812,12 @@ snapshots:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/client-s3@3.1203.0':
+  '@aws-sdk/client-s3@3.1204.0':
     dependencies:
-      '@aws-sdk/checksums': 3.1003.4
+      '@aws-sdk/checksums': 3.1003.5
       '@aws-sdk/core': 3.982.7
       '@aws-sdk/credential-provider-node': 3.973.8
-      '@aws-sdk/middleware-sdk-s3': 3.972.104
+      '@aws-sdk/middleware-sdk-s3': 3.972.105
       '@aws-sdk/signature-v4-multi-region': 3.996.58
       '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
@@ -2942,7 +2942,7 @@ snapshots:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/middleware-sdk-s3@3.972.104':
+  '@aws-sdk/middleware-sdk-s3@3.972.105':
     dependencies:
       '@aws-sdk/core': 3.982.7
       '@aws-sdk/signature-v4-multi-region': 3.996.58

@@ -21,7 +21,7 @@ jobs:
         with:
           node-version: "26"
       - run: npm test
-      - run: npm install --global pnpm@12.31.0
+      - run: npm install --global pnpm@12.32.0
       # Opens or updates the pull request that raises the versions; once that is merged, publishes them.
       - uses: changesets/action@v2
         with:
