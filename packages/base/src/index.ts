@@ -36,7 +36,7 @@ export { arrayOf, arrayOfLength, emptyArray } from './empty-array.ts';
 export { ClorthoError, type ErrorCode, isClorthoError } from './errors.ts';
 export { fetched } from './fetched.ts';
 export { Flight } from './flight.ts';
-export { flushDirectory, flushFile } from './flush.ts';
+export { FLUSH_BYTES_MAX, flushDirectory, flushFile, writeThrough } from './flush.ts';
 export { freeMemory } from './free-memory.ts';
 export { type Hash64, hash32, hashBytes, hashWords } from './hash.ts';
 export { ID_LENGTH, ID_MIN, type IdSource, idAtTime, idSource, isId, timeOfId } from './ids.ts';

@@ -48,7 +48,10 @@ export type PeekRange = (
   allocate?: GetOptions['allocate'],
 ) => Uint8Array | undefined;
 
-/** An empty file that is to become a blob. It ends with the first call of one of its methods, or with its store. */
+/**
+ * An empty file that is to become a blob. Either somebody writes to its `path` and it is published, or it is offered bytes and they are put. It ends with
+ * the first call of `publish`, `put` or `discard`, or with its store.
+ */
 export interface Draft {
   /** Any thread may open it and write to it, until the draft ends. Only the store creates, renames and removes it. */
   readonly path: string;
@@ -58,6 +61,17 @@ export interface Draft {
    * @throws {ClorthoError} `CLORTHO_CORRUPT` unless the file has so many `bytes`; `CLORTHO_CLOSED` if the draft has ended; as `put` does.
    */
   publish(key: string, bytes: number, options?: CallOptions): Promise<void>;
+  /**
+   * Tells how the blob begins, more of it with each call, so that those bytes can go to the disk while the rest is made. They are borrowed until
+   * the call that ends the draft has settled. Never throws.
+   */
+  offer(beginning: Uint8Array): void;
+  /**
+   * Stores the whole blob, which begins with what was offered, as {@link ObjectStore.put} does. Whatever comes of that, the draft is gone.
+   *
+   * @throws {ClorthoError} `CLORTHO_INVALID` if there are fewer `bytes` than were offered; `CLORTHO_CLOSED` if the draft has ended; as that does.
+   */
+  put(key: string, bytes: Uint8Array, options?: CallOptions): Promise<void>;
   /** Removes it, unless it has ended. Never rejects. */
   discard(): Promise<void>;
 }
@@ -114,8 +128,8 @@ export interface ObjectStore {
   put(key: string, bytes: Uint8Array, options?: PutOptions): Promise<void>;
 
   /**
-   * Returns a file for a blob whose bytes are made on another thread, and need not come to this one. A store that wraps another need not pass
-   * this on, and must not if it changes bytes.
+   * Returns a file for a blob whose bytes are still being made, or are made on another thread and need not come to this one. A store that wraps another
+   * need not pass this on, and must not if it changes bytes.
    *
    * @throws {ClorthoError} as {@link put} does.
    */

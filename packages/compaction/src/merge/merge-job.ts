@@ -54,7 +54,7 @@ export interface MergeOutput extends MergeOutputFacts {
   readonly chunks: readonly Uint8Array[];
 }
 
-/** An empty file for one output. Its last bytes are not flushed when it is handed back. */
+/** An empty file for one output. It has to be flushed once it is handed back. */
 export interface OutputDraft {
   readonly path: string;
   /** Hears that the output is in it, in place of {@link MergeIo.emit}. `footer` is a copy of its last `FOOTER_BYTES`. */

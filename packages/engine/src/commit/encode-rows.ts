@@ -1,8 +1,17 @@
-/** From reduced row sets to the bytes of L0 SSTs, and the edit entries that place them. */
+/**
+ * From reduced row sets to the bytes of L0 SSTs, and the edit entries that place them.
+ *
+ * Where the object store has drafts, a large file goes to the disk while it is made: the callers of a commit wait for both.
+ *
+ * Invariants:
+ * - A draft is returned with its file, or discarded.
+ */
 import { type Clock, copyInTurns, eachInSteps, Pace, type Random, type Steps } from '@clortho/base';
 import type { FileEntry } from '@clortho/manifest';
+import type { Draft, ObjectStore } from '@clortho/object-store';
 import { BlockEncoder, NEVER, type RowKind, SstWriter } from '@clortho/sst';
 import type { Family } from '../catalog/family.ts';
+import { ignoreExpected } from '../ignore-expected.ts';
 import { fileEntryOf } from './file-entry-of.ts';
 import type { ReducedRows, RowPlace, RowSet } from './reduce.ts';
 
@@ -18,11 +27,24 @@ const BLOCK_ENCODER_ROWS_MIN = 32;
 /** How many rows are appended between two looks at the clock, and about how many bytes. */
 const ROWS_PER_LOOK = 16;
 const BYTES_PER_LOOK = 256 * 1024;
+/** A file gets a draft from this size on, and no more than so many of a group do: each is an open file until the last is made. */
+const DRAFTED_BYTES_MIN = 256 * 1024;
+const DRAFTS_MAX = 4;
+
+/** What files are made with. */
+export interface RowEncoderContext {
+  readonly clock: Clock;
+  /** Salts the files. */
+  readonly random: Random;
+  readonly objects: Pick<ObjectStore, 'draft'>;
+}
 
 /** A file ready to be uploaded. */
 export interface EncodedRows {
   readonly place: RowPlace;
   readonly bytes: Uint8Array;
+  /** Has been offered its first bytes; for the receiver to end. */
+  readonly draft: Draft | undefined;
   /** What is in it, if that is wanted. */
   readonly held: RowSet | undefined;
   /** Returns the entry of the file under an object id; its timestamps come with the commit. */
@@ -33,16 +55,22 @@ export interface EncodedRows {
 export class RowEncoder {
   readonly #clock: Clock;
   readonly #random: Random;
+  readonly #objects: RowEncoderContext['objects'];
   readonly #blockBytes: number;
   readonly #areWanted: (rows: ReducedRows) => boolean;
   /** By family: the size of its last file, as a part of the most that was expected. */
   readonly #shrinkage = new WeakMap<Family, number>();
 
-  /** `random` salts the files. Rows are let go of once they are encoded, unless they `areWanted`. */
-  constructor(clock: Clock, random: Random, blockBytes: number, areWanted: (rows: ReducedRows) => boolean) {
+  /** Rows are let go of once they are encoded, unless they `areWanted`. */
+  constructor(
+    { clock, random, objects }: RowEncoderContext,
+    blockBytes: number,
+    areWanted: (rows: ReducedRows) => boolean,
+  ) {
     this.#areWanted = areWanted;
     this.#clock = clock;
     this.#random = random;
+    this.#objects = objects;
     this.#blockBytes = blockBytes;
   }
 
@@ -50,20 +78,40 @@ export class RowEncoder {
   async encode(reducing: Steps<RowSet[]>, hasFile?: (place: RowPlace) => boolean): Promise<EncodedRows[]> {
     const pace = new Pace(this.#clock, 1);
     const sets = (await pace.run(reducing)).filter((set) => hasFile?.(set) !== true);
+    const drafts = new Map<RowSet, Draft | undefined>();
     const files = new Map<RowSet, EncodedRows>();
-    for (const first of sets) {
-      if (files.has(first)) continue;
-      // The shards of a family share its columns, which are handed over once.
-      const blocks = this.#blockEncoderOf(first.rows);
-      const sharing =
-        blocks === undefined ? [first] : sets.filter(({ rows }) => rows.columns === first.rows.columns);
-      try {
-        for (const set of sharing) files.set(set, await this.#fileOf(set, blocks, pace));
-      } finally {
-        blocks?.release();
+    try {
+      // A put says what keeps the store from making one.
+      for (const set of this.#draftedOf(sets))
+        drafts.set(set, await this.#objects.draft?.().catch(ignoreExpected));
+      for (const first of sets) {
+        if (files.has(first)) continue;
+        // The shards of a family share its columns, which are handed over once.
+        const blocks = this.#blockEncoderOf(first.rows);
+        const sharing =
+          blocks === undefined ? [first] : sets.filter(({ rows }) => rows.columns === first.rows.columns);
+        try {
+          for (const set of sharing) files.set(set, await this.#fileOf(set, blocks, drafts.get(set), pace));
+        } finally {
+          blocks?.release();
+        }
       }
+    } catch (error) {
+      for (const draft of drafts.values()) await draft?.discard();
+      throw error;
     }
     return sets.map((set) => files.get(set) as EncodedRows);
+  }
+
+  /** Returns the sets whose files are to get a draft. */
+  #draftedOf(sets: readonly RowSet[]): readonly RowSet[] {
+    if (this.#objects.draft === undefined) return [];
+    return sets.filter((set) => this.#roomFor(set) >= DRAFTED_BYTES_MIN).slice(0, DRAFTS_MAX);
+  }
+
+  /** Returns how many bytes are set aside for the file of a set. */
+  #roomFor({ family, rows }: RowSet): number {
+    return Math.ceil(expectedOf(rows) * Math.min(1, ROOM_FACTOR * (this.#shrinkage.get(family) ?? 1)));
   }
 
   /** Returns none where rows have to be looked at one by one, or are few. */
@@ -74,11 +122,16 @@ export class RowEncoder {
     return BlockEncoder.begin(columns, { blockBytes: this.#blockBytes, codec: family.record.codec });
   }
 
-  async #fileOf(set: RowSet, blocks: BlockEncoder | undefined, pace: Pace): Promise<EncodedRows> {
+  async #fileOf(
+    set: RowSet,
+    blocks: BlockEncoder | undefined,
+    draft: Draft | undefined,
+    pace: Pace,
+  ): Promise<EncodedRows> {
     const { shard, family, rows, rangeDeletes } = set;
     const expectedBytes = expectedOf(rows);
     const writer = new SstWriter({
-      expectedBytes: Math.ceil(expectedBytes * Math.min(1, ROOM_FACTOR * (this.#shrinkage.get(family) ?? 1))),
+      expectedBytes: this.#roomFor(set),
       timestamps: 'absent',
       blockBytes: this.#blockBytes,
       codec: family.record.codec,
@@ -91,11 +144,13 @@ export class RowEncoder {
       for (let row = 0; row < count;) {
         row = appendRows(writer, rows, row, Math.min(row + step, count));
         if (writer.hasLargeBlock) await pace.run(writer.flushInSteps());
+        draft?.offer(writer.peek());
         if (pace.isDue()) await pace.pause();
       }
     } else {
       for (const block of blocks.blocks(rows.order, rows.kinds)) {
         writer.appendBlock(block);
+        draft?.offer(writer.peek());
         if (pace.isDue()) await pace.pause();
       }
     }
@@ -109,6 +164,7 @@ export class RowEncoder {
     return {
       place: { shard, family },
       bytes: await inOnePiece(writer.take(), this.#clock),
+      draft,
       held: this.#areWanted(rows) ? set : undefined,
       entry: (id) => fileEntryOf(summary, { id, ...tree }),
     };

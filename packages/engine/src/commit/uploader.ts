@@ -7,6 +7,7 @@
  */
 import type { Steps } from '@clortho/base';
 import { type FileEntry, fileWith, type ManifestContext, objectKey, uploadObject } from '@clortho/manifest';
+import type { Draft } from '@clortho/object-store';
 import type { KnownRows } from '../read/known-rows.ts';
 import { type StoreView, stateOfShard } from '../view/store-view.ts';
 import type { ViewKeeper } from '../view/view-keeper.ts';
@@ -41,7 +42,7 @@ export class Uploader {
     const { manifest, blockBytes, known } = context;
     this.#context = context;
     this.#abandoned = abandoned;
-    this.#encoder = new RowEncoder(manifest.clock, manifest.random, blockBytes, (rows) => known.wants(rows));
+    this.#encoder = new RowEncoder(manifest, blockBytes, (rows) => known.wants(rows));
   }
 
   /** Returns the files of a group for the shards of the newest view. Throws what a merge operator, a collector or the format does. */
@@ -49,13 +50,17 @@ export class Uploader {
     return this.#encoder.encode(rowsOf(group, this.#context.keeper.view));
   }
 
-  /** Uploads the files for which no head has room, side by side. */
+  /** Uploads the files for which no head has room, side by side, and ends their drafts. */
   upload(files: readonly EncodedRows[]): Promise<readonly Upload[]> {
     const { keeper, heads } = this.#context;
     const { view } = keeper;
     const inHeads = heads.forCommit(files, view);
     return Promise.all(
-      files.map((file) => this.#put(file, gcFloorIn(view, file.place.shard), inHeads.has(file))),
+      files.map((file) => {
+        const { draft, place } = file;
+        const uploaded = this.#put(file, gcFloorIn(view, place.shard), inHeads.has(file), draft);
+        return draft === undefined ? uploaded : uploaded.finally(() => draft.discard());
+      }),
     );
   }
 
@@ -86,11 +91,15 @@ export class Uploader {
   }
 
   /** Uploads a file, unless it travels in a head. */
-  async #put(file: EncodedRows, floor: string, isInHead: boolean): Promise<Upload> {
+  async #put(file: EncodedRows, floor: string, isInHead: boolean, draft?: Draft): Promise<Upload> {
     const { manifest } = this.#context;
     const { bytes } = file;
     const id = manifest.ids.mint(floor);
     if (isInHead) return { file, entry: fileWith(file.entry(id), { content: bytes }) };
+    if (draft !== undefined) {
+      await draft.put(objectKey(id), bytes, { signal: this.#abandoned });
+      return { file, entry: file.entry(id) };
+    }
     const stored = await uploadObject(manifest, { id, keyOf: objectKey, bytes }, this.#abandoned);
     return { file, entry: file.entry(stored) };
   }

@@ -106,15 +106,13 @@ export function observedRegisters(store: RegisterStore, metrics: Metrics): Regis
 }
 
 function observedDraft(draft: Draft, metrics: Metrics): Draft {
+  const asPut = (key: string, bytes: number, call: () => Promise<void>): Promise<void> =>
+    observed(metrics, 'objectPut', call, () => ({ key, keys: 1, bytes }));
   return {
     path: draft.path,
-    publish: (key, bytes, options) =>
-      observed(
-        metrics,
-        'objectPut',
-        () => draft.publish(key, bytes, options),
-        () => ({ key, keys: 1, bytes }),
-      ),
+    publish: (key, bytes, options) => asPut(key, bytes, () => draft.publish(key, bytes, options)),
+    offer: (beginning) => draft.offer(beginning),
+    put: (key, bytes, options) => asPut(key, bytes.length, () => draft.put(key, bytes, options)),
     discard: () => draft.discard(),
   };
 }

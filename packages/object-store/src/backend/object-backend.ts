@@ -60,18 +60,37 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
     throwIfAborted(signal);
   };
   const { draft, peek } = backend;
-  const checked = (made: Draft): Draft => ({
-    ...made,
-    async publish(key, bytes, options) {
+  const checked = (made: Draft): Draft => {
+    let offered = 0;
+    const end = async (
+      key: string,
+      signal: AbortSignal | undefined,
+      store: () => Promise<void>,
+    ): Promise<void> => {
       try {
-        enter(options?.signal);
+        enter(signal);
         checkKey(key);
-        await made.publish(key, bytes, options);
+        await store();
       } finally {
         await made.discard();
       }
-    },
-  });
+    };
+    return {
+      ...made,
+      publish: (key, bytes, options) => end(key, options?.signal, () => made.publish(key, bytes, options)),
+      offer(beginning) {
+        offered = Math.max(offered, beginning.length);
+        made.offer(beginning);
+      },
+      put: (key, bytes, options) =>
+        end(key, options?.signal, () => {
+          checkBlob(key, bytes);
+          if (bytes.length >= offered) return made.put(key, bytes, options);
+          const facts = `key=${key} bytes=${bytes.length} offered=${offered}`;
+          throw new ClorthoError('CLORTHO_INVALID', `a blob begins with what was offered: ${facts}`);
+        }),
+    };
+  };
   return {
     name: backend.name,
     counters: backend.counters,
@@ -80,9 +99,7 @@ export function storeOver(backend: ObjectBackend): ObjectStore {
     async put(key, bytes, options) {
       enter(options?.signal);
       checkKey(key);
-      if (!isBytes(bytes)) {
-        throw new ClorthoError('CLORTHO_INVALID', `a blob is a Uint8Array: key=${key} got=${typeof bytes}`);
-      }
+      checkBlob(key, bytes);
       await backend.put(key, bytes, options?.ifAbsent === true, options?.signal);
     },
     draft:
@@ -173,4 +190,9 @@ function isCount(count: number): boolean {
 function checkCount(name: string, count: number): number {
   if (isCount(count)) return count;
   throw new ClorthoError('CLORTHO_INVALID', `${name} is not a count of bytes: ${name}=${count}`);
+}
+
+function checkBlob(key: string, bytes: Uint8Array): void {
+  if (!isBytes(bytes))
+    throw new ClorthoError('CLORTHO_INVALID', `a blob is a Uint8Array: key=${key} got=${typeof bytes}`);
 }

@@ -11,14 +11,11 @@
  */
 import { close, closeSync, fstatSync, read, write, writeSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { ClorthoError, flushFile, unfilledMemory } from '@clortho/base';
+import { ClorthoError, FLUSH_BYTES_MAX, flushFile, unfilledMemory } from '@clortho/base';
 import { ReadBatches } from './read-batches.ts';
 
 /** More bytes than this are written on a thread: copying them would hold up the caller. */
 const INLINE_BYTES_MAX = 256 * 1024;
-
-/** A large file is flushed in parts of this size: on a journaling file system, whoever flushes a small one meanwhile waits for it. */
-const FLUSH_BYTES_MAX = 1024 * 1024;
 
 /** The system takes no more than 2 GiB in one call. */
 const PART_BYTES_MAX = 2 ** 30;

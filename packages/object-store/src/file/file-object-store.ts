@@ -2,7 +2,7 @@
  * The object store in a directory of a POSIX file system, shared safely by any number of processes.
  *
  *     put     write .tmp/x ─▶ fsync ─▶ rename (or link, if absent) ─▶ fsync directory ─▶ resolve
- *     draft   the same, but that somebody else writes
+ *     draft   the same, but that somebody else writes, or that the first bytes are written before the last are made
  *
  * Invariants:
  * - A blob appears whole, under its name, only after its bytes are on disk.
@@ -29,6 +29,7 @@ import { blobPath } from './blob-path.ts';
 import { blobTree } from './blob-tree.ts';
 import { walkBlobs } from './blob-walk.ts';
 import { directorySync } from './directory-sync.ts';
+import { EarlyParts } from './early-parts.ts';
 import { flushWritten, writeDurably } from './file-bytes.ts';
 import { fileError, isSystemError } from './file-error.ts';
 import { type NewFile, NewFiles } from './new-files.ts';
@@ -130,24 +131,63 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
     throw error;
   };
 
-  const draftOf = (file: NewFile): Draft => ({
-    path: file.path,
-    async publish(key, bytes, { signal } = {}) {
+  /** Counts a put and makes it, at first by `attempt`. */
+  const put = async (
+    key: string,
+    path: string,
+    bytes: Uint8Array,
+    ifAbsent: boolean,
+    signal: AbortSignal | undefined,
+    attempt = (): Promise<void> => store(path, bytes, ifAbsent, signal),
+  ): Promise<void> => {
+    counters.puts += 1;
+    counters.bytesPut += bytes.length;
+    try {
+      await attempt().catch(async (error: unknown) => {
+        if (!isSystemError(error, 'ENOENT')) throw error;
+        tree.forget(); // Someone removed a directory that was there: make it again, once.
+        await store(path, bytes, ifAbsent, signal);
+      });
+    } catch (error) {
+      if (ifAbsent && isSystemError(error, 'EEXIST')) throw presentError(name, key, error);
+      throw error;
+    } finally {
+      openFiles.forget(key);
+    }
+  };
+
+  const draftOf = (file: NewFile): Draft => {
+    const parts = new EarlyParts(file);
+    const end = async (key: string, task: (path: string) => Promise<void>): Promise<void> => {
       if (!files.claim(file))
         throw new ClorthoError('CLORTHO_CLOSED', `the draft has ended: path=${file.path}`);
       const path = blobPath(root, key);
       // It waits for its place whatever the signal says: nobody else would close and remove the file.
-      const published = run(path, undefined, async () => {
-        counters.puts += 1;
-        counters.bytesPut += bytes;
-        await publish(file.path, () => flushWritten(file, bytes), path, false, signal)
-          .catch(forgetIfMissing)
-          .finally(() => openFiles.forget(key));
-      });
-      return beforeClose(published);
-    },
-    discard: () => beforeClose(files.discard(file)),
-  });
+      return beforeClose(run(path, undefined, () => task(path)));
+    };
+    return {
+      path: file.path,
+      publish: (key, bytes, { signal } = {}) =>
+        end(key, async (path) => {
+          counters.puts += 1;
+          counters.bytesPut += bytes;
+          await publish(file.path, () => flushWritten(file, bytes), path, false, signal)
+            .catch(forgetIfMissing)
+            .finally(() => openFiles.forget(key));
+        }),
+      offer(beginning) {
+        const part = files.isLent(file) ? parts.offer(beginning) : undefined;
+        if (part !== undefined) void beforeClose(part);
+      },
+      put: (key, bytes, { signal } = {}) =>
+        end(key, (path) =>
+          put(key, path, bytes, false, signal, () =>
+            publish(file.path, () => parts.finish(bytes), path, false, signal),
+          ),
+        ),
+      discard: () => beforeClose(files.discard(file).then(() => parts.rest())),
+    };
+  };
 
   const removeAll = async (keys: readonly string[], signal: AbortSignal | undefined): Promise<void> => {
     counters.deletes += 1;
@@ -167,23 +207,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
     isLocal: true,
     put: (key, bytes, ifAbsent, signal) => {
       const path = blobPath(root, key);
-      const put = run(path, signal, async () => {
-        counters.puts += 1;
-        counters.bytesPut += bytes.length;
-        try {
-          await store(path, bytes, ifAbsent, signal).catch(async (error: unknown) => {
-            if (!isSystemError(error, 'ENOENT')) throw error;
-            tree.forget(); // Someone removed a directory that was there: make it again, once.
-            await store(path, bytes, ifAbsent, signal);
-          });
-        } catch (error) {
-          if (ifAbsent && isSystemError(error, 'EEXIST')) throw presentError(name, key, error);
-          throw error;
-        } finally {
-          openFiles.forget(key);
-        }
-      });
-      return beforeClose(put);
+      return beforeClose(run(path, signal, () => put(key, path, bytes, ifAbsent, signal)));
     },
     draft: () =>
       beforeClose(

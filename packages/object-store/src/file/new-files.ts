@@ -49,6 +49,11 @@ export class NewFiles {
     return file;
   }
 
+  /** Tells whether a file that was lent can still be claimed. */
+  isLent(file: NewFile): boolean {
+    return this.#lent.has(file);
+  }
+
   /** Takes a file that was lent, unless it is gone. Tells whether it did. */
   claim(file: NewFile): boolean {
     return this.#lent.delete(file);

@@ -51,6 +51,11 @@ export class FileOutput {
     return this.#piece.subarray(start, this.#used);
   }
 
+  /** Returns a view of the first piece that {@link take} would give. */
+  peek(): Uint8Array {
+    return this.#pieces[0] ?? this.#piece.subarray(0, this.#used);
+  }
+
   /** Returns what was appended since the last call, in order; the memory of each piece passes to the caller. */
   take(): Uint8Array[] {
     const pieces = this.#pieces;

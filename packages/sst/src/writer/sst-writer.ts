@@ -317,6 +317,11 @@ export class SstWriter {
     return this.#output.pending;
   }
 
+  /** Returns how the bytes begin that {@link take} would give: all of them while they are within `expectedBytes`. A view, valid until then. */
+  peek(): Uint8Array {
+    return this.#output.peek();
+  }
+
   /** Returns the bytes finished since the last call, in order, in memory that passes to the caller; there may be more of it. */
   take(): Uint8Array[] {
     return this.#output.take();

@@ -14,7 +14,9 @@ describe('the bytes of a file', () => {
         for (const [number, at] of steps.entries()) {
           if (at === 'take') {
             const before = output.pending;
+            const first = output.peek().slice();
             const pieces = output.take();
+            expect(Buffer.compare(first, pieces[0] ?? new Uint8Array(0))).toBe(0);
             expect(concatBytes(pieces).length).toBe(before);
             taken.push(...pieces);
             continue;
