@@ -177,7 +177,7 @@ export function fileObjectStore(directory: string, options: FileObjectStoreOptio
         }),
       offer(beginning) {
         const part = files.isLent(file) ? parts.offer(beginning) : undefined;
-        if (part !== undefined) void beforeClose(part);
+        if (part !== undefined) beforeClose(part).catch(ignore); // It never rejects.
       },
       put: (key, bytes, { signal } = {}) =>
         end(key, (path) =>
