@@ -1,5 +1,6 @@
 /** Blobs whose first bytes are written before the last are made: stored as by `put`, whenever those were offered. */
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import fs, { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { ErrorCode } from '@clortho/base';
@@ -8,22 +9,36 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Draft, fileObjectStore, type ObjectStore } from '../../src/index.ts';
 import { failure, temporaryDirectory } from '../fixture.ts';
 
-/** Writes of parts: how many are under way, what they wait for, and the position of one that fails. */
-const parts = vi.hoisted(() => ({ underway: 0, gate: Promise.resolve(), failsAt: -1 }));
+type Done = (error: Error | null, written: number) => void;
+type Write = [descriptor: number, bytes: Uint8Array, start: number, length: number, position: number | null];
 
-vi.mock('@clortho/base', async (original) => {
-  const base = await original<typeof import('@clortho/base')>();
-  const writeThrough: typeof base.writeThrough = async (path, bytes, position) => {
+/** Writes of parts: how many are under way, whether the answer to the first is held back, and the position of one that fails. */
+const parts = { underway: 0, holds: false, held: undefined as (() => void) | undefined, failsAt: -1 };
+
+/** Has {@link parts} count and steer the writes that name their position, until the test ends. */
+function watchParts(): void {
+  const { write } = fs;
+  const watched = (...[descriptor, bytes, start, length, position, done]: [...Write, Done]): void => {
+    if (position === null) return write(descriptor, bytes, start, length, position, done);
+    if (position === parts.failsAt) return done(new Error('the disk fails'), 0);
     parts.underway += 1;
-    try {
-      if (position === parts.failsAt) throw Object.assign(new Error('too many files'), { code: 'EMFILE' });
-      await Promise.all([base.writeThrough(path, bytes, position), position === 0 ? parts.gate : undefined]);
-    } finally {
-      parts.underway -= 1;
-    }
+    write(descriptor, bytes, start, length, position, (error, written) => {
+      const answer = (): void => {
+        parts.underway -= 1;
+        done(error, written);
+      };
+      if (position === 0 && parts.holds) parts.held = answer;
+      else answer();
+    });
   };
-  return { ...base, writeThrough };
-});
+  Object.assign(fs, { write: watched });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    Object.assign(parts, { holds: false, held: undefined, failsAt: -1 });
+    Object.assign(fs, { write });
+    syncBuiltinESMExports();
+  });
+}
 
 const KIB = 1024;
 const BLOB = Buffer.from(Uint32Array.from({ length: 900 * KIB }, (_, word) => word).buffer);
@@ -31,10 +46,8 @@ const BLOB = Buffer.from(Uint32Array.from({ length: 900 * KIB }, (_, word) => wo
 async function newScene() {
   const directory = await temporaryDirectory();
   const store = fileObjectStore(directory);
-  onTestFinished(() => {
-    Object.assign(parts, { gate: Promise.resolve(), failsAt: -1 });
-    return store.close();
-  });
+  watchParts();
+  onTestFinished(() => store.close());
   const newDraft = async (): Promise<Draft> => (await store.draft?.()) as Draft;
   const isStored = async (key: string, bytes: Buffer): Promise<boolean> => bytes.equals(await store.get(key));
   return { store, directory, newDraft, isStored };
@@ -86,15 +99,15 @@ test.each<[string, (draft: Draft, store: ObjectStore) => Promise<void>]>([
   ['closed with its store', (_, store) => store.close()],
 ])('one is not %s before its first part is written', async (_, end) => {
   const { store, directory, newDraft } = await newScene();
-  const { promise, resolve } = Promise.withResolvers<void>();
-  parts.gate = promise;
+  parts.holds = true;
   const draft = await newDraft();
   draft.offer(BLOB.subarray(0, 200 * KIB));
   const onEnd = vi.fn();
   const ended = end(draft, store).then(onEnd);
   await expect(vi.waitFor(() => expect(onEnd).toHaveBeenCalled(), 300)).rejects.toThrow();
   expect(readdirSync(directory)).toEqual(['.tmp']);
-  resolve();
+  parts.holds = false;
+  parts.held?.();
   await ended;
 });
 
