@@ -317,7 +317,10 @@ export class SstWriter {
     return this.#output.pending;
   }
 
-  /** Returns how the bytes begin that {@link take} would give: all of them while they are within `expectedBytes`. A view, valid until then. */
+  /**
+   * Returns how the bytes begin that {@link take} would give: all of them while they are within `expectedBytes`. A view, valid until then; and
+   * afterwards, if nothing more is written and the writer has no `spare` memory.
+   */
   peek(): Uint8Array {
     return this.#output.peek();
   }
