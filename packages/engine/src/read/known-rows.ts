@@ -43,7 +43,7 @@ const FOLLOWED = 1;
 const PAST = 0;
 /** Larger values are not worth a copy: to find them is the least of what a read does. */
 const VALUE_BYTES_MAX = 4096;
-/** The part of the budget for filters of what was written. */
+/** The part of the budget for the table of what was written. */
 const WRITTEN_FRACTION = 1 / 32;
 const SAMPLED_PER_SHARE = 256;
 

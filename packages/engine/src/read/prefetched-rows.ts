@@ -2,9 +2,9 @@
  * Where the rows of many keys seem to lie, found stage by stage: the waits of all keys for memory overlap, where those of one follow each other
  * (group prefetching; Chen et al., ICDE 2004).
  *
- *     hashes ──▶ known rows ──the others──▶ filter of written keys, hash index ──▶ the rest
- *                    │                                       │
- *                  known                                  indexed                  places and slots: nobody looks for those again
+ *     hashes ──▶ known rows ──the others──▶ recently written keys, hash index ──▶ the rest
+ *                    │                                      │
+ *                  known                                 indexed                   places and slots: nobody looks for those again
  *
  * Each stage is a short loop of its own: a processor waits side by side only for what is asked within some hundred instructions.
  *

@@ -1,127 +1,136 @@
 /**
- * Which keys were written here lately, as far as pairs of filters tell.
+ * About when each key was written here last, as far as a small table tells.
  *
- *     timestamps ──────────┬───────────────────┬──────────────▶
- *       neither filter has │ the older one has │ the newer one
- *       these keys         │ all keys of these │ has all of these      once it is full, it becomes the older one
+ *     bucket    [ tag epoch | tag epoch | … | tag epoch ]      by the hash of a key; the one that was written last is the first
+ *                                                   │          the last entry stands for all keys that have none
+ *     epochs    ───────────────┬────────┬────┬──┬──┬┴┬─┬─▶     timestamps; the older an epoch is, the more keys it may have
  *
- * A read that knows when its key was written last need not ask every run that came later whether it has it. Where a large pair cannot tell, a small one is
- * asked, of the last few commits: else the mistakes of the first would open each of their runs, which are merged away a moment later.
+ * A read that knows when its key was written last need not ask the runs that came later whether they have it, and none at all once that write has gone into base.
+ * When the numbers of epochs are used up, neighbours are merged as in an exponential histogram (Datar et al., SODA 2002).
  *
  * Invariants:
  * - A key that was written above the timestamp that is returned is never overlooked; one that was not may seem to have been.
+ * - No entry of a bucket has a later epoch than the one before it, and no epoch ends before an earlier one.
  * - Memory does not grow with what is written.
  */
 import { fetched } from '@clortho/base';
-import { NEVER } from '@clortho/sst';
 
-/** Three are set for a key, in one word: of the others, one in a hundred seems to be there when a filter is full. */
-const BITS_PER_KEY = 16;
-/** In the small pair a mistake opens a run: there it is one in five hundred. */
-const SMALL_BITS_PER_KEY = 32;
-/** All words are gone through at once when a filter is full. */
-const WORDS_MAX = 2 ** 19;
-/** Of the large pair, for the small one. */
-const SMALL_FRACTION = 1 / 32;
+const BUCKET_ENTRIES = 8;
+/** All entries are gone through at once when epochs are merged. */
+const BUCKETS_MAX = 2 ** 18;
+/** Of the 16 bits of an entry. The others are its tag: one key in 1,024 is mistaken for another one of its bucket. */
+const EPOCH_BITS = 6;
+const EPOCHS = 1 << EPOCH_BITS;
+const EPOCH = EPOCHS - 1;
+/** An epoch ends when it has this part of all entries, … */
+const EPOCH_FRACTION = 1 / 128;
+/** … and may later take in this part of as many as are newer. That leaves 31 epochs at most. */
+const MERGED_FRACTION = 1 / 4;
 
-/** See the module. `low` and `high` are the halves of a key's hash, which the pairs take in opposite order: so they make other mistakes. */
+/** See the module. `low` and `high` are the halves of a key's hash. */
 export class RecentKeys {
-  readonly #large: FilterPair;
-  readonly #small: FilterPair;
+  /** A power of two. */
+  readonly #buckets: number;
+  readonly #epochEntries: number;
+  /** Those that were never used are of epoch 0, which ends at 0. */
+  #entries: Uint16Array | undefined;
+  /** By epoch: the highest timestamp that was taken in until it ended, … */
+  readonly #ends = new Float64Array(EPOCHS);
+  /** … and how many entries it has. */
+  readonly #counts = new Int32Array(EPOCHS);
+  #epoch = 1;
 
-  /** Knows nothing yet, and will take `bytesMax` bytes and a 32nd more at most, if those are 256 or more. */
+  /** Knows nothing yet, and will take `bytesMax` bytes at most, if those are 16 or more. */
   constructor(bytesMax: number) {
-    this.#large = new FilterPair(bytesMax, BITS_PER_KEY);
-    this.#small = new FilterPair(SMALL_FRACTION * bytesMax, SMALL_BITS_PER_KEY);
+    const buckets = bytesMax / (BUCKET_ENTRIES * Uint16Array.BYTES_PER_ELEMENT);
+    this.#buckets = 2 ** Math.floor(Math.log2(Math.min(BUCKETS_MAX, Math.max(1, buckets))));
+    this.#epochEntries = Math.ceil(EPOCH_FRACTION * this.#buckets * BUCKET_ENTRIES);
+    this.#counts[0] = this.#buckets * BUCKET_ENTRIES;
   }
 
   /** Takes in a key. Timestamps may come in any order. */
   add(low: number, high: number, timestamp: number): void {
-    this.#large.add(low, high, timestamp);
-    this.#small.add(high, low, timestamp);
+    this.#entries ??= new Uint16Array(this.#buckets * BUCKET_ENTRIES);
+    const entries = this.#entries;
+    const counts = this.#counts;
+    // A key that is written again and again takes no more room, and ends no epoch.
+    if ((counts[this.#epoch] as number) >= this.#epochEntries) this.#beginEpoch(entries);
+    const epoch = this.#epoch;
+    const first = this.#bucketOf(low);
+    let at = entryFor(entries, first, high);
+    (counts[(entries[at] as number) & EPOCH] as number) -= 1;
+    (counts[epoch] as number) += 1;
+    for (; at > first; at -= 1) entries[at] = entries[at - 1] as number;
+    entries[first] = (tagOf(high) << EPOCH_BITS) | epoch;
+    if (timestamp > (this.#ends[epoch] as number)) this.#ends[epoch] = timestamp;
   }
 
   /** Has the processor fetch what {@link writtenUpTo} begins with. */
   prefetch(low: number): void {
-    this.#large.prefetch(low);
+    if (this.#entries !== undefined) fetched[0] = this.#entries[this.#bucketOf(low)] as number;
   }
 
   /** The same for `count` hashes, side by side: `hashes` has the low and the high half of each. */
   prefetchMany(hashes: Int32Array, count: number): void {
-    this.#large.prefetchMany(hashes, count);
-  }
-
-  /** Returns a timestamp above which a key was not taken in; `NEVER` if it may have been just now. */
-  writtenUpTo(low: number, high: number): number {
-    const upTo = this.#large.writtenUpTo(low, high);
-    return upTo === NEVER ? this.#small.writtenUpTo(high, low) : upTo;
-  }
-}
-
-class FilterPair {
-  /** How many words a filter has, a power of two. */
-  readonly #words: number;
-  readonly #keysMax: number;
-  /** The words of both filters in turns, so that a key has one place of memory: the newer one's, the older one's. */
-  #filters: Int32Array | undefined;
-  /** All keys that were written above this timestamp are in the newer filter, … */
-  #newerFrom = 0;
-  /** … and above this one in either. */
-  #olderFrom = 0;
-  #last = 0;
-  #count = 0;
-
-  constructor(bytesMax: number, bitsPerKey: number) {
-    this.#words = 2 ** Math.floor(Math.log2(Math.min(WORDS_MAX, Math.max(1, bytesMax / 8))));
-    this.#keysMax = (32 * this.#words) / bitsPerKey;
-  }
-
-  add(low: number, high: number, timestamp: number): void {
-    this.#filters ??= new Int32Array(2 * this.#words);
-    const filters = this.#filters;
-    if (this.#count >= this.#keysMax) this.#turn(filters);
-    const newer = 2 * (low & (this.#words - 1));
-    const word = (filters[newer] as number) | bitsOf(high);
-    // A key that is written again and again takes no more room.
-    if (word !== filters[newer]) this.#count += 1;
-    filters[newer] = word;
-    if (timestamp > this.#last) this.#last = timestamp;
-  }
-
-  prefetch(low: number): void {
-    if (this.#filters !== undefined) fetched[0] = this.#filters[2 * (low & (this.#words - 1))] as number;
-  }
-
-  prefetchMany(hashes: Int32Array, count: number): void {
-    const filters = this.#filters;
-    if (filters === undefined) return;
-    const mask = this.#words - 1;
+    const entries = this.#entries;
+    if (entries === undefined) return;
     let sum = 0;
-    for (let at = 0; at < 2 * count; at += 2) sum ^= filters[2 * ((hashes[at] as number) & mask)] as number;
+    for (let at = 0; at < 2 * count; at += 2) sum ^= entries[this.#bucketOf(hashes[at] as number)] as number;
     fetched[0] = sum;
   }
 
+  /** Returns a timestamp above which a key was not taken in so far. */
   writtenUpTo(low: number, high: number): number {
-    const filters = this.#filters;
-    if (filters === undefined) return 0;
-    const newer = 2 * (low & (this.#words - 1));
-    const bits = bitsOf(high);
-    if (((filters[newer] as number) & bits) === bits) return NEVER;
-    return ((filters[newer + 1] as number) & bits) === bits ? this.#newerFrom : this.#olderFrom;
+    const entries = this.#entries;
+    if (entries === undefined) return 0;
+    return this.#ends[(entries[entryFor(entries, this.#bucketOf(low), high)] as number) & EPOCH] as number;
   }
 
-  /** Begins another filter. What comes from now on above the last timestamp so far will be in it. */
-  #turn(filters: Int32Array): void {
-    for (let newer = 0; newer < filters.length; newer += 2) {
-      filters[newer + 1] = filters[newer] as number;
-      filters[newer] = 0;
+  /** Returns the first entry of the bucket of a hash. */
+  #bucketOf(low: number): number {
+    return (low & (this.#buckets - 1)) * BUCKET_ENTRIES;
+  }
+
+  #beginEpoch(entries: Uint16Array): void {
+    const end = this.#ends[this.#epoch] as number;
+    this.#epoch = 1 + (this.#epoch === EPOCH ? this.#mergeEpochs(entries) : this.#epoch);
+    this.#ends[this.#epoch] = end;
+    this.#counts[this.#epoch] = 0;
+  }
+
+  /** Returns the last of the epochs that are left. */
+  #mergeEpochs(entries: Uint16Array): number {
+    const [ends, counts] = [this.#ends, this.#counts];
+    const mergedInto = new Uint8Array(EPOCHS);
+    let newer = entries.length - (counts[0] as number);
+    let last = 0;
+    for (let epoch = 1; epoch < EPOCHS; epoch += 1) {
+      const count = counts[epoch] as number;
+      if (count === 0) continue;
+      newer -= count;
+      const together = (counts[last] as number) + count;
+      if (last > 0 && together <= this.#epochEntries + MERGED_FRACTION * newer) counts[last] = together;
+      else counts[++last] = count;
+      ends[last] = ends[epoch] as number;
+      mergedInto[epoch] = last;
     }
-    this.#olderFrom = this.#newerFrom;
-    this.#newerFrom = this.#last;
-    this.#count = 0;
+    for (let at = 0; at < entries.length; at += 1) {
+      const entry = entries[at] as number;
+      entries[at] = (entry & ~EPOCH) | (mergedInto[entry & EPOCH] as number);
+    }
+    return last;
   }
 }
 
-function bitsOf(high: number): number {
-  return (1 << (high >>> 27)) | (1 << ((high >>> 22) & 31)) | (1 << ((high >>> 17) & 31));
+/** Returns the entry that stands for a hash in the bucket from `first` on: the first with its tag, or else the last. */
+function entryFor(entries: Uint16Array, first: number, high: number): number {
+  const tag = tagOf(high);
+  const last = first + BUCKET_ENTRIES - 1;
+  let at = first;
+  while (at < last && (entries[at] as number) >>> EPOCH_BITS !== tag) at += 1;
+  return at;
+}
+
+function tagOf(high: number): number {
+  return high >>> (16 + EPOCH_BITS);
 }
