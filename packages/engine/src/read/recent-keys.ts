@@ -114,10 +114,7 @@ export class RecentKeys {
       ends[last] = ends[epoch] as number;
       mergedInto[epoch] = last;
     }
-    for (let at = 0; at < entries.length; at += 1) {
-      const entry = entries[at] as number;
-      entries[at] = (entry & ~EPOCH) | (mergedInto[entry & EPOCH] as number);
-    }
+    renumber(new Int32Array(entries.buffer), mergedInto);
     return last;
   }
 }
@@ -129,6 +126,15 @@ function entryFor(entries: Uint16Array, first: number, high: number): number {
   let at = first;
   while (at < last && (entries[at] as number) >>> EPOCH_BITS !== tag) at += 1;
   return at;
+}
+
+/** Gives all entries other epochs, two at a time. By itself, so that V8 has little to compile while it runs for the first time. */
+function renumber(pairs: Int32Array, epochs: Uint8Array): void {
+  for (let at = 0; at < pairs.length; at += 1) {
+    const pair = pairs[at] as number;
+    const both = (epochs[pair & EPOCH] as number) | ((epochs[(pair >>> 16) & EPOCH] as number) << 16);
+    pairs[at] = (pair & ~(EPOCH | (EPOCH << 16))) | both;
+  }
 }
 
 function tagOf(high: number): number {
