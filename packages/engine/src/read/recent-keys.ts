@@ -6,25 +6,29 @@
  *     epochs    ───────────────┬────────┬────┬──┬──┬┴┬─┬─▶     timestamps; the older an epoch is, the more keys it may have
  *
  * A read that knows when its key was written last need not ask the runs that came later whether they have it, and none at all once that write has gone into base.
- * When the numbers of epochs are used up, neighbours are merged as in an exponential histogram (Datar et al., SODA 2002).
+ *
+ * Epochs are numbered in two series, in turns. When one is used up, neighbours are merged into the first half of the other, as in an exponential histogram
+ * (Datar et al., SODA 2002). Entries get the new numbers while its second half passes, a part with each epoch.
  *
  * Invariants:
  * - A key that was written above the timestamp that is returned is never overlooked; one that was not may seem to have been.
- * - No entry of a bucket has a later epoch than the one before it, and no epoch ends before an earlier one.
+ * - The epoch of an entry ends no later than that of the one before it in its bucket.
  * - Memory does not grow with what is written.
  */
 import { fetched } from '@clortho/base';
 
 const BUCKET_ENTRIES = 8;
-/** All entries are gone through at once when epochs are merged. */
 const BUCKETS_MAX = 2 ** 18;
-/** Of the 16 bits of an entry. The others are its tag: one key in 1,024 is mistaken for another one of its bucket. */
-const EPOCH_BITS = 6;
+/** Of the 16 bits of an entry. The others are its tag: one key in 512 is mistaken for another one of its bucket. */
+const EPOCH_BITS = 7;
 const EPOCHS = 1 << EPOCH_BITS;
 const EPOCH = EPOCHS - 1;
+/** The first number of a series is not given out. */
+const SERIES = EPOCHS / 2;
+const HALF_SERIES = SERIES / 2;
 /** An epoch ends when it has this part of all entries, … */
 const EPOCH_FRACTION = 1 / 128;
-/** … and may later take in this part of as many as are newer. That leaves 31 epochs at most. */
+/** … and may later take in this part of as many as are newer. That leaves 31 epochs at most, which is less than half a series. */
 const MERGED_FRACTION = 1 / 4;
 
 /** See the module. `low` and `high` are the halves of a key's hash. */
@@ -36,7 +40,9 @@ export class RecentKeys {
   #entries: Uint16Array | undefined;
   /** By epoch: the highest timestamp that was taken in until it ended, … */
   readonly #ends = new Float64Array(EPOCHS);
-  /** … and how many entries it has. */
+  /** … its number in the series of the moment, … */
+  readonly #numbers = Uint8Array.from({ length: EPOCHS }, (_, epoch) => epoch);
+  /** … and, by that, how many entries it has. */
   readonly #counts = new Int32Array(EPOCHS);
   #epoch = 1;
 
@@ -58,7 +64,7 @@ export class RecentKeys {
     const epoch = this.#epoch;
     const first = this.#bucketOf(low);
     let at = entryFor(entries, first, high);
-    (counts[(entries[at] as number) & EPOCH] as number) -= 1;
+    (counts[this.#numbers[(entries[at] as number) & EPOCH] as number] as number) -= 1;
     (counts[epoch] as number) += 1;
     for (; at > first; at -= 1) entries[at] = entries[at - 1] as number;
     entries[first] = (tagOf(high) << EPOCH_BITS) | epoch;
@@ -92,29 +98,41 @@ export class RecentKeys {
   }
 
   #beginEpoch(entries: Uint16Array): void {
-    const end = this.#ends[this.#epoch] as number;
-    this.#epoch = 1 + (this.#epoch === EPOCH ? this.#mergeEpochs(entries) : this.#epoch);
-    this.#ends[this.#epoch] = end;
+    const ended = this.#epoch;
+    const part = (ended % SERIES) - HALF_SERIES;
+    if (part >= 0) this.#renumber(entries, part);
+    this.#epoch = 1 + (part === HALF_SERIES - 1 ? this.#mergeEpochs(ended & SERIES) : ended);
+    this.#ends[this.#epoch] = this.#ends[ended] as number;
     this.#counts[this.#epoch] = 0;
   }
 
-  /** Returns the last of the epochs that are left. */
-  #mergeEpochs(entries: Uint16Array): number {
-    const [ends, counts] = [this.#ends, this.#counts];
-    const mergedInto = new Uint8Array(EPOCHS);
-    let newer = entries.length - (counts[0] as number);
-    let last = 0;
-    for (let epoch = 1; epoch < EPOCHS; epoch += 1) {
+  /** Gives the entries of one of {@link HALF_SERIES} parts of the buckets their new numbers. */
+  #renumber(entries: Uint16Array, part: number): void {
+    const numbers = this.#numbers;
+    const startOf = (at: number): number => BUCKET_ENTRIES * Math.floor((this.#buckets * at) / HALF_SERIES);
+    for (let at = startOf(part), end = startOf(part + 1); at < end; at += 1) {
+      const entry = entries[at] as number;
+      entries[at] = (entry & ~EPOCH) | (numbers[entry & EPOCH] as number);
+    }
+  }
+
+  /** Merges the series that begins at a number, of which all entries in use are, into the other. Returns the last of its epochs. */
+  #mergeEpochs(series: number): number {
+    const [ends, numbers, counts] = [this.#ends, this.#numbers, this.#counts];
+    const other = series ^ SERIES;
+    for (let epoch = other; epoch < other + SERIES; epoch += 1) numbers[epoch] = epoch;
+    let newer = this.#buckets * BUCKET_ENTRIES - (counts[0] as number);
+    let last = other;
+    for (let epoch = series + 1; epoch < series + SERIES; epoch += 1) {
       const count = counts[epoch] as number;
       if (count === 0) continue;
       newer -= count;
       const together = (counts[last] as number) + count;
-      if (last > 0 && together <= this.#epochEntries + MERGED_FRACTION * newer) counts[last] = together;
+      if (last > other && together <= this.#epochEntries + MERGED_FRACTION * newer) counts[last] = together;
       else counts[++last] = count;
       ends[last] = ends[epoch] as number;
-      mergedInto[epoch] = last;
+      numbers[epoch] = last;
     }
-    renumber(new Int32Array(entries.buffer), mergedInto);
     return last;
   }
 }
@@ -126,15 +144,6 @@ function entryFor(entries: Uint16Array, first: number, high: number): number {
   let at = first;
   while (at < last && (entries[at] as number) >>> EPOCH_BITS !== tag) at += 1;
   return at;
-}
-
-/** Gives all entries other epochs, two at a time. By itself, so that V8 has little to compile while it runs for the first time. */
-function renumber(pairs: Int32Array, epochs: Uint8Array): void {
-  for (let at = 0; at < pairs.length; at += 1) {
-    const pair = pairs[at] as number;
-    const both = (epochs[pair & EPOCH] as number) | ((epochs[(pair >>> 16) & EPOCH] as number) << 16);
-    pairs[at] = (pair & ~(EPOCH | (EPOCH << 16))) | both;
-  }
 }
 
 function tagOf(high: number): number {

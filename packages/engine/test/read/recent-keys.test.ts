@@ -54,7 +54,7 @@ describe('keys that were written lately', () => {
     }
     // What delta would have, were it an eighth of the entries.
     const others = othersOf(recent);
-    expect(others.filter((upTo) => upTo > count - 4096).length).toBeLessThan(0.003 * others.length);
+    expect(others.filter((upTo) => upTo > count - 4096).length).toBeLessThan(0.005 * others.length);
   });
 
   it('take no room when they are written again', () => {
@@ -71,7 +71,7 @@ describe('keys that were written lately', () => {
     for (let key = 1; key <= count; key += 1) recent.add(...hashOf(key), key);
     for (let step = 1; step <= 5 * count; step += 1) recent.add(...hashOf(step % 2000), count + step);
     const others = othersOf(recent);
-    expect(others.filter((upTo) => upTo > count).length).toBeLessThan(0.002 * others.length);
+    expect(others.filter((upTo) => upTo > count).length).toBeLessThan(0.003 * others.length);
   });
 
   it('keep their reads from delta once their writes have gone into base', async () => {
