@@ -65,6 +65,17 @@ describe('keys that were written lately', () => {
     expect(others.filter((upTo) => upTo === 0).length).toBeGreaterThan(0.999 * others.length);
   });
 
+  it('leave buckets that have room saying that nothing else was written, however often epochs are merged', () => {
+    const recent = new RecentKeys(BYTES);
+    const count = 45_000;
+    const countUnwritten = (): number => othersOf(recent).filter((upTo) => upTo === 0).length;
+    for (let key = 1; key <= count; key += 1) recent.add(...hashOf(key), key);
+    const before = countUnwritten();
+    for (let key = 1; key <= count; key += 1) recent.add(...hashOf(key), count + key);
+    expect(before).toBeGreaterThan(5000);
+    expect(countUnwritten()).toBe(before);
+  });
+
   it('stay as old as they are while others are written again and again', () => {
     const recent = new RecentKeys(BYTES);
     const count = 100_000;
