@@ -21,6 +21,8 @@ export interface Budget {
    * @throws {ClorthoError} `CLORTHO_ABORTED` if `signal` has aborted, or rejects with it if it aborts before.
    */
   take(amount: number, signal?: AbortSignal, enter?: () => void): Promise<void> | undefined;
+  /** Takes `amount` if that needs no wait, and tells whether it has. */
+  tryTake(amount: number): boolean;
   /** Gives back what was taken, whole or in parts. */
   give(amount: number): void;
 }
@@ -40,6 +42,11 @@ export function budget(limit: number): Budget {
     isAdmitting = false;
   };
   const line = new WaitingLine<number>(admit);
+  const tryTake = (amount: number): boolean => {
+    if (line.length > 0 || !hasRoom(amount)) return false;
+    used += amount;
+    return true;
+  };
   return {
     get used() {
       return used;
@@ -49,11 +56,11 @@ export function budget(limit: number): Budget {
     },
     take(amount, signal, enter) {
       throwIfAborted(signal);
-      if (line.length > 0 || !hasRoom(amount)) return line.wait(amount, signal, enter);
-      used += amount;
+      if (!tryTake(amount)) return line.wait(amount, signal, enter);
       enter?.();
       return undefined;
     },
+    tryTake,
     give(amount) {
       used -= amount;
       admit();

@@ -4,6 +4,15 @@ import { describe, expect, it } from 'vitest';
 import { budget } from '../src/index.ts';
 
 describe('a budget', () => {
+  it('is tried in vain without room, and while others wait', async () => {
+    const shared = budget(10);
+    expect([shared.tryTake(6), shared.tryTake(5), shared.tryTake(1)]).toEqual([true, false, true]);
+    const waiting = shared.take(5);
+    expect([shared.tryTake(1), shared.used]).toEqual([false, 7]);
+    shared.give(7);
+    await waiting;
+  });
+
   it('gives in order of arrival, and never more than it has', async () => {
     const amounts = fc.array(fc.integer({ min: 1, max: 14 }), { maxLength: 20 });
     await fc.assert(

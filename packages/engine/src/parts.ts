@@ -34,6 +34,7 @@ import { Committer } from './commit/committer.ts';
 import { HeadRoom } from './commit/head-room.ts';
 import { finishesWithin } from './finishes-within.ts';
 import { ignoreExpected } from './ignore-expected.ts';
+import { BatchMemory } from './input/batch-memory.ts';
 import { GarbageCollector } from './maintenance/collect-garbage.ts';
 import { Compactor } from './maintenance/compactor.ts';
 import { EVERYTHING, TimeCloser } from './maintenance/time-closer.ts';
@@ -87,6 +88,7 @@ const WARMINGS_MAX = 64;
 export class Parts {
   readonly files: StoredFiles;
   readonly tables: Tables;
+  readonly batchMemory: BatchMemory = new BatchMemory();
   readonly committer: Committer;
   readonly readerContext: ReaderContext;
   readonly snapshots: Snapshots;
@@ -147,6 +149,7 @@ export class Parts {
       blockBytes,
       heads: this.#heads,
       queueBytes: options.queueBytes ?? 64 * MIB,
+      batchMemory: this.batchMemory,
       pressure: this.#pressure,
     });
     const turns = new Turns(this.#clock, () => this.#refresher.catchUpIfLate());

@@ -10,8 +10,9 @@
  * Invariants:
  * - Every call checks its input before it does anything, and throws `CLORTHO_CLOSED` once the store is closed.
  */
-import { abortable, ClorthoError, throwIfAborted } from '@clortho/base';
+import { abortable, ClorthoError, EMPTY_BYTES, throwIfAborted } from '@clortho/base';
 import { settledTimestamp } from '@clortho/manifest';
+import { DELETE, PUT } from '@clortho/sst';
 import type {
   Bytes,
   CallOptions,
@@ -20,6 +21,7 @@ import type {
   HistoryOptions,
   Operation,
   OwnBytes,
+  PutCondition,
   PutOptions,
   ReadOptions,
   ScanOptions,
@@ -35,10 +37,10 @@ import { warmRange } from './cache/warm-range.ts';
 import { closedError } from './closed-error.ts';
 import { conditionOf, readEarly } from './commit/condition.ts';
 import type { CommitRequest } from './commit/pending.ts';
+import { maySharePuts } from './commit/shared-batch.ts';
 import { FamilyHandle } from './family-handle.ts';
 import { parseBatch } from './input/batch.ts';
-import { BatchMemory } from './input/batch-memory.ts';
-import { owned, ownedKeyBytes } from './input/bytes.ts';
+import { keyBytes, owned, ownedKeyBytes, valueBytes } from './input/bytes.ts';
 import { checkFunction, checkListener, checkNames } from './input/known-options.ts';
 import { checkFlag, keyIntervalOf, ownedHistory, ownedRange, ownedScan } from './input/range.ts';
 import { commitTimestampOf, ownedTime } from './input/time.ts';
@@ -47,6 +49,7 @@ import { type CompactResult } from './maintenance/compactor.ts';
 import { type SplitResult, splitShard } from './maintenance/split-shard.ts';
 import { EVERYTHING } from './maintenance/time-closer.ts';
 import { type TruncateResult, truncateHistory } from './maintenance/truncate.ts';
+import { writeChannel } from './metrics/channels.ts';
 import { ObservedReader } from './metrics/observed-reader.ts';
 import { observedTransaction, observedWrite } from './metrics/observed-write.ts';
 import { checkFamilyName, checkFamilyOptions } from './open/check-options.ts';
@@ -64,11 +67,13 @@ import type { Transaction } from './transaction/transaction.ts';
 import type { VerifyOptions, VerifyReport } from './verify/verify-report.ts';
 import { verifyStore } from './verify/verify-store.ts';
 
+/** What `put` and `del` write. */
+type RowOperation = Extract<Operation, { type: 'put' | 'del' }> & PutCondition;
+
 /** An open store. Made by {@link open}. */
 export class Store {
   readonly #opened: Opened;
   readonly #parts: Parts;
-  readonly #batchMemory = new BatchMemory();
   readonly #reader: Reader;
   /** The reads that callers make. */
   readonly #reads: ObservedReader;
@@ -107,7 +112,9 @@ export class Store {
   ): Promise<WriteResult> {
     // Not `async`: that would keep the operations in memory until they are durable, though they were copied.
     try {
-      checkNames(options, call);
+      if (options !== NO_OPTIONS) checkNames(options, call);
+      const shared = call === 'write' ? undefined : this.#share(operations[0] as RowOperation, options);
+      if (shared !== undefined) return shared;
       const request = this.#request(operations, options);
       return observedWrite(this.#opened.metrics, request.batch, () => this.#parts.committer.submit(request));
     } catch (error) {
@@ -117,7 +124,7 @@ export class Store {
   }
 
   /** Puts one value; see {@link Store.write}. With a condition, throws `CLORTHO_CONFLICT` if it does not hold. */
-  put(key: Bytes, value: Bytes, options: PutOptions = {}): Promise<WriteResult> {
+  put(key: Bytes, value: Bytes, options: PutOptions = NO_OPTIONS): Promise<WriteResult> {
     // Options that are no object are refused there.
     const { family, ifAbsent, ifVersion } = options ?? {};
     return this.#write([{ type: 'put', key, value, family, ifAbsent, ifVersion }], options, 'put');
@@ -153,7 +160,7 @@ export class Store {
   }
 
   /** Deletes one key; see {@link Store.write}. */
-  del(key: Bytes, options: DelOptions = {}): Promise<WriteResult> {
+  del(key: Bytes, options: DelOptions = NO_OPTIONS): Promise<WriteResult> {
     return this.#write([{ type: 'del', key, family: options?.family }], options, 'del');
   }
 
@@ -368,6 +375,20 @@ export class Store {
     await this.close();
   }
 
+  /** Returns the outcome of a put or a delete if it can share a batch with others: it asks for nothing else, and nobody listens to each. */
+  #share(operation: RowOperation, { timestamp, signal }: WriteOptions): Promise<WriteResult> | undefined {
+    const { catalog, record } = this.#opened;
+    if (timestamp !== undefined || signal !== undefined || record.time !== 'clock') return undefined;
+    if (operation.ifAbsent !== undefined || operation.ifVersion !== undefined) return undefined;
+    this.#checkWritable();
+    const family = catalog.byName(operation.family);
+    if (!maySharePuts(family) || writeChannel.hasSubscribers) return undefined;
+    const key = keyBytes(operation.key);
+    return operation.type === 'put'
+      ? this.#parts.committer.submitRow(family, PUT, key, valueBytes(operation.value))
+      : this.#parts.committer.submitRow(family, DELETE, key, EMPTY_BYTES);
+  }
+
   #request(operations: readonly Operation[], options: WriteOptions): CommitRequest {
     this.#checkWritable();
     const { keeper, catalog, record } = this.#opened;
@@ -382,10 +403,10 @@ export class Store {
       throw new ClorthoError('CLORTHO_INVALID', 'a store with clock time takes no timestamp');
     }
     const named = timestamp === undefined ? undefined : commitTimestampOf(timestamp);
-    const batch = parseBatch(operations, (name) => catalog.byName(name), this.#batchMemory);
+    const batch = parseBatch(operations, (name) => catalog.byName(name), this.#parts.batchMemory);
     const readerOf = (time: number): Reader => readerAt(this.#parts.readerContext, time);
     const condition = conditionOf(batch.expectations, readerOf, keeper);
-    if (condition !== undefined && this.#parts.committer.queued.bytes > 0 && this.#parts.tables.mayLoadEarly)
+    if (condition !== undefined && this.#parts.committer.hasQueue && this.#parts.tables.mayLoadEarly)
       readEarly(batch.expectations, readerOf(0), keeper.view, options.signal);
     return { batch, timestamp: named, condition, signal: options.signal };
   }

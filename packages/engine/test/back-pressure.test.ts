@@ -132,6 +132,25 @@ describe('writes to a place where compaction has fallen behind', () => {
     expect(clock.pending).toBe(0);
   });
 
+  it('are refused without the puts to other shards that share their batch', async () => {
+    const gate = newGate();
+    const { store, clock } = await storeWith(() => gate.wait());
+    await store.splitShard(0, 'k');
+    await write(store, clock, 16, 100);
+    const putting = (keys: string[]) => keys.map((key) => codeOf(() => store.put(key, key)));
+    const first = putting(['a', 'x', 'bb', 'yyy', 'c']);
+    await clock.advance(100);
+    const codes = Promise.all([...first, ...putting(['d', 'z']), codeOf(() => store.del('a'))]);
+    expect(await isDoneWithin(clock, codes, 31_000)).toBe(true);
+    const refused = 'CLORTHO_UNAVAILABLE';
+    expect(await codes).toEqual(['none', refused, 'none', refused, 'none', 'none', refused, 'none']);
+    gate.open();
+    expect(await rowsOf(store.scan({ lt: 'k' }))).toEqual(['bb=bb', 'c=c', 'd=d']);
+    expect(await rowsOf(store.scan({ gte: 'l' }))).toEqual([]);
+    expect((await store.stats()).queued).toEqual({ batches: 0, bytes: 0 });
+    await store.close();
+  });
+
   it('hold up no range delete that ends where their shard begins', async () => {
     const gate = newGate();
     const { store, clock } = await storeWith(() => gate.wait());

@@ -21,7 +21,7 @@ it('a class that keeps no shape costs its code, and the trace shows that', () =>
   expect(lostAfter('fleeting')).toContain('fleeting');
 });
 
-it.each(['put', 'get', 'getMany', 'scan', 'chunks', 'history', 'transact'])(
+it.each(['put', 'write', 'get', 'getMany', 'scan', 'chunks', 'history', 'transact'])(
   'a full collection between calls takes no optimized code away: %s',
   (kind) => {
     expect(lostAfter(kind)).toEqual([]);

@@ -9,10 +9,11 @@
  */
 import type { Clock } from '@clortho/base';
 import type { WriteResult } from '../api.ts';
+import { callsOf } from './pending.ts';
 
 /** Who waits for a batch. */
 export interface Caller {
-  readonly batch: { readonly bytes: number };
+  readonly batch: { readonly bytes: number; readonly calls: number };
   readonly resolve: (result: WriteResult) => void;
 }
 
@@ -43,7 +44,7 @@ export class Answers {
   give(callers: readonly Caller[], result: WriteResult): void {
     this.#commits.push({ callers, result });
     // One alone has nobody to make room for.
-    if (this.#commits.length === 1 && callers.length === 1) this.giveAll();
+    if (this.#commits.length === 1 && callsOf(callers) === 1) this.giveAll();
     else this.#giving ??= this.#giveInTurns();
   }
 

@@ -5,12 +5,17 @@
  *
  * Invariants:
  * - Accepted bytes are bounded: beyond the limit `submit` waits, and no later batch overtakes one that does.
+ * - Only the last batch takes further calls (`shared-batch.ts`), and only until the next group is asked for.
  * - Batches that name their timestamp, and transactions, are a group of their own. Those with conditions share one as `group-keys.ts` says.
  */
 import { abortable, type Budget, budget } from '@clortho/base';
+import type { RowKind } from '@clortho/sst';
 import type { WriteResult } from '../api.ts';
+import type { Family } from '../catalog/family.ts';
+import type { BatchMemory } from '../input/batch-memory.ts';
 import { GroupKeys } from './group-keys.ts';
-import { type CommitRequest, isAborted, notCommitted, Pending, stillWanted } from './pending.ts';
+import { type CommitRequest, callsOf, isAborted, notCommitted, Pending, stillWanted } from './pending.ts';
+import { SharedBatch } from './shared-batch.ts';
 
 /** The bytes after which a group takes no further batch. */
 const GROUP_BYTES_MAX = 32 * 1024 * 1024;
@@ -18,14 +23,19 @@ const GROUP_BYTES_MAX = 32 * 1024 * 1024;
 /** See the module. */
 export class CommitQueue {
   readonly #room: Budget;
+  readonly #memory: BatchMemory;
   readonly #abandoned: AbortSignal;
   readonly #onArrival: () => void;
   #queue: Pending[] = [];
+  /** The last batch, while it takes further calls, and how many the one before had. */
+  #shared: SharedBatch | undefined;
+  #callsBefore = 0;
   /** Batches that were given up since the queue was last rid of them. */
   #aborts = 0;
 
   /** Has room for `bytesMax`, and takes nothing once `abandoned` has aborted. */
-  constructor(bytesMax: number, abandoned: AbortSignal, onArrival: () => void) {
+  constructor(bytesMax: number, memory: BatchMemory, abandoned: AbortSignal, onArrival: () => void) {
+    this.#memory = memory;
     this.#room = budget(bytesMax);
     this.#abandoned = abandoned;
     this.#onArrival = onArrival;
@@ -34,6 +44,11 @@ export class CommitQueue {
   /** What was accepted and waits, in order. */
   get batches(): readonly Pending[] {
     return this.#queue;
+  }
+
+  /** For how many calls those stand. */
+  get calls(): number {
+    return callsOf(this.#queue);
   }
 
   /** Of those, and of the ones that were taken and not released. */
@@ -58,8 +73,23 @@ export class CommitQueue {
     return abortable(committed, signal, () => pending?.isSent !== true && this.#noteAbort());
   }
 
+  /** The same of one row, which is copied, in a batch that it shares with others. */
+  submitRow(family: Family, kind: RowKind, key: Uint8Array, value: Uint8Array): Promise<WriteResult> {
+    const bytes = key.length + value.length;
+    if (this.#shared?.takes(family, bytes) === true && this.#room.tryTake(bytes))
+      return this.#shared.add(kind, key, value);
+    this.#closeShared();
+    // Nobody joins one that waits for room.
+    const batch = new SharedBatch(family, bytes, this.outside > 0 ? 0 : this.#callsBefore, this.#memory);
+    const committed = batch.add(kind, key, value);
+    const pending = batch.together();
+    this.#room.take(bytes, undefined, () => this.#admit(pending))?.catch(pending.reject);
+    return committed;
+  }
+
   /** Returns the batches of which the next group is made, and drops those that were given up. */
   next(): readonly Pending[] {
+    this.#closeShared();
     if (this.#aborts > 0) this.#dropAborted();
     const [first] = this.#queue;
     if (first?.isAlone === true) return [first];
@@ -70,6 +100,7 @@ export class CommitQueue {
 
   /** Takes what waits, up to the size of a group. */
   takeGroup(): Pending[] {
+    this.#closeShared();
     const group = this.#nextGroup();
     this.#queue = this.#queue.slice(group.length);
     return group;
@@ -95,7 +126,11 @@ export class CommitQueue {
   refuse(isRefused: (pending: Pending) => boolean, error: unknown): boolean {
     const refused: Pending[] = [];
     const left: Pending[] = [];
-    for (const pending of this.#queue) (isRefused(pending) ? refused : left).push(pending);
+    this.#closeShared();
+    for (const whole of this.#queue) {
+      const parts = whole.batch instanceof SharedBatch && isRefused(whole) ? whole.batch.apart() : [whole];
+      for (const pending of parts) (isRefused(pending) ? refused : left).push(pending);
+    }
     for (const pending of left) pending.isLetThrough = true;
     const areLeft = left.length > 0;
     this.#queue = left;
@@ -107,6 +142,7 @@ export class CommitQueue {
 
   /** Lets go of all batches, whose callers are told nothing. Who waits for room is let in by this. */
   clear(): void {
+    this.#closeShared();
     this.release(this.#queue.splice(0));
   }
 
@@ -132,8 +168,17 @@ export class CommitQueue {
       pending.reject(notCommitted());
       return;
     }
+    this.#closeShared();
+    if (pending.batch instanceof SharedBatch) this.#shared = pending.batch;
     this.#queue.push(pending);
     this.#onArrival();
+  }
+
+  #closeShared(): void {
+    if (this.#shared === undefined) return;
+    this.#shared.close();
+    this.#callsBefore = this.#shared.calls;
+    this.#shared = undefined;
   }
 
   /** What was given up leaves the queue before it is most of it, also while a commit hangs: a batch takes far more memory than its bytes. */

@@ -17,7 +17,10 @@
  */
 import { type Clock, ClorthoError, Pace, type Random, Rounds, shared } from '@clortho/base';
 import { mintToken } from '@clortho/manifest';
+import type { RowKind } from '@clortho/sst';
 import type { WriteResult } from '../api.ts';
+import type { Family } from '../catalog/family.ts';
+import type { BatchMemory } from '../input/batch-memory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { noteCommit } from '../metrics/observed-write.ts';
 import { LOST, RACES_AT_ONCE } from '../view/races.ts';
@@ -30,6 +33,7 @@ import type { EncodedRows } from './encode-rows.ts';
 import { Gathering } from './gathering.ts';
 import {
   type CommitRequest,
+  callsOf,
   isWaitedFor,
   isWanted,
   notCommitted,
@@ -45,6 +49,7 @@ import { type Upload, Uploader, type UploaderContext } from './uploader.ts';
 export interface CommitterContext extends UploaderContext, SwapperContext {
   readonly metrics: Metrics;
   readonly queueBytes: number;
+  readonly batchMemory: BatchMemory;
   readonly pressure: BackPressure;
 }
 
@@ -85,7 +90,7 @@ export class Committer {
     this.#answers = new Answers(this.#clock);
     const { signal } = this.#abandoned;
     shared(signal); // Every upload listens to it.
-    this.#queue = new CommitQueue(context.queueBytes, signal, () => this.#rounds.wake());
+    this.#queue = new CommitQueue(context.queueBytes, context.batchMemory, signal, () => this.#rounds.wake());
     this.#gathering = new Gathering(this.#queue, this.#clock, this.#pace);
     this.#uploader = new Uploader(context, signal);
     this.#swapper = new Swapper(context, signal);
@@ -98,7 +103,12 @@ export class Committer {
 
   /** How many batches and bytes were accepted and wait. */
   get queued(): { readonly batches: number; readonly bytes: number } {
-    return { batches: this.#queue.batches.length, bytes: this.#queue.bytes };
+    return { batches: this.#queue.calls, bytes: this.#queue.bytes };
+  }
+
+  /** Whether a batch that comes now has to wait for the files of others. */
+  get hasQueue(): boolean {
+    return this.#queue.bytes > 0;
   }
 
   /**
@@ -109,6 +119,11 @@ export class Committer {
    */
   submit(request: CommitRequest): Promise<WriteResult> {
     return this.#queue.submit(request);
+  }
+
+  /** The same of a put or a delete that asks for nothing else, on a family of which `maySharePuts` holds. Key and value are copied. */
+  submitRow(family: Family, kind: RowKind, key: Uint8Array, value: Uint8Array): Promise<WriteResult> {
+    return this.#queue.submitRow(family, kind, key, value);
   }
 
   /** Waits until everything that was accepted is settled. */
@@ -126,14 +141,15 @@ export class Committer {
   abandon(): number {
     this.#answers.giveAll();
     const given = [...[...this.#underway].flat(), ...this.#queue.batches].filter(isWaitedFor);
-    const count = given.length + this.#queue.outside;
+    const count = callsOf(given) + this.#queue.outside;
     const cause = notCommitted();
     this.#abandoned.abort(cause);
     this.#queue.clear();
     const { inSwap } = this.#swapper;
+    const sent = callsOf(inSwap);
     for (const { reject } of inSwap) {
       const problem = 'the store was closed while the batch was being committed';
-      reject(new ClorthoError('CLORTHO_OUTCOME_UNKNOWN', `${problem}: batches=${inSwap.length}`));
+      reject(new ClorthoError('CLORTHO_OUTCOME_UNKNOWN', `${problem}: batches=${sent}`));
     }
     for (const { reject } of given) reject(cause);
     return count;
@@ -268,7 +284,7 @@ export class Committer {
         isCommitted = true;
         this.#gathering.commitMs = this.#clock.monotonic() - beganMs;
         this.#answers.give([...entrants, ...reserves.map(beaten)], result);
-        noteCommit(metrics, { beganMs, batches: entrants.length, uploads, races });
+        noteCommit(metrics, { beganMs, batches: callsOf(entrants), uploads, races });
         return undefined;
       }
     };
@@ -279,7 +295,7 @@ export class Committer {
     } catch (error) {
       for (const pending of entrants) pending.refuse(error);
       failReserves(reserves, error);
-      noteCommit(metrics, { beganMs, batches: entrants.length, uploads: [], races, error });
+      noteCommit(metrics, { beganMs, batches: callsOf(entrants), uploads: [], races, error });
     }
     if (!isCommitted && !this.#abandoned.signal.aborted) {
       // They are likely to fail where their rival has, and each would have the others make their files again.

@@ -15,7 +15,8 @@ import type { Clock, Pace } from '@clortho/base';
 
 /** The batches that wait. */
 export interface Waiting {
-  readonly batches: { readonly length: number };
+  /** Each call that shares one counts. */
+  readonly calls: number;
   readonly bytes: number;
 }
 
@@ -58,20 +59,20 @@ export class Gathering {
   async wait(): Promise<void> {
     const beganMs = this.#clock.monotonic();
     for (let before = 0; this.isSmall;) {
-      const { length } = this.#waiting.batches;
+      const { calls } = this.#waiting;
       const waitedMs = this.#clock.monotonic() - beganMs;
-      const isCrowd = length >= before + CROWD_BATCHES;
-      if (length <= before || (!isCrowd && waitedMs >= GATHER_MS_MAX)) {
-        this.#callers = length;
+      const isCrowd = calls >= before + CROWD_BATCHES;
+      if (calls <= before || (!isCrowd && waitedMs >= GATHER_MS_MAX)) {
+        this.#callers = calls;
         this.#earlyGroups = EARLY_GROUPS_MAX;
         return;
       }
-      if (isCrowd && this.#earlyGroups > 0 && this.#paysToGo(length, waitedMs)) {
+      if (isCrowd && this.#earlyGroups > 0 && this.#paysToGo(calls, waitedMs)) {
         this.#earlyGroups -= 1;
         return;
       }
       if (waitedMs >= CROWD_MS_MAX) return;
-      before = length;
+      before = calls;
       await this.#pace.pause();
     }
   }

@@ -73,6 +73,11 @@ export class Pending implements CommitRequest {
   }
 }
 
+/** Returns for how many calls batches stand. */
+export function callsOf(batches: readonly { readonly batch: Pick<ParsedBatch, 'calls'> }[]): number {
+  return batches.reduce((sum, { batch }) => sum + batch.calls, 0);
+}
+
 /** Tells whether the caller of a batch was told nothing yet: an abort counts until the batch is sent. */
 export function isWaitedFor(pending: Pending): boolean {
   return !pending.isRefused && (pending.isSent || !isAborted(pending));

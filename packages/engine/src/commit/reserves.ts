@@ -12,7 +12,7 @@ import { conflictOf } from './condition.ts';
 import type { Pending } from './pending.ts';
 
 /** To make an error and have it caught takes as long as a caller who writes so much. */
-const REFUSAL = { bytes: 512 };
+const REFUSAL = { bytes: 512, calls: 1 };
 
 /** Returns who waits for a batch whose rival is committed. */
 export function beaten({ batch, reject }: Pending): Caller {

@@ -38,6 +38,8 @@ export interface Expectation {
 export interface ParsedBatch {
   /** One element per family. */
   readonly families: readonly FamilyOperations[];
+  /** For how many calls it stands, which callers count as batches: one, unless it is shared. */
+  readonly calls: number;
   /** How many operations it has. */
   readonly operations: number;
   /** What must hold on top of the view that the batch commits to. */
@@ -102,6 +104,10 @@ class BatchParser implements ParsedBatch {
     this.operations = operations;
     this.#familyOf = familyOf;
     this.#memory = memory;
+  }
+
+  get calls(): number {
+    return 1;
   }
 
   get expectations(): readonly Expectation[] {

@@ -75,6 +75,11 @@ export class OperationsBuilder implements FamilyOperations {
     return this.#ranges ?? NO_RANGES;
   }
 
+  /** Tells whether an operation of so many bytes fits into what was set aside. */
+  hasRoomFor(length: number): boolean {
+    return this.count < this.kinds.length && this.end + length <= this.#limit;
+  }
+
   /** Adds a range delete, copying its bounds. */
   pushRange(start: Uint8Array, end: Uint8Array): void {
     this.#ranges ??= [];

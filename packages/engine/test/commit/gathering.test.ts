@@ -14,7 +14,7 @@ interface Crowd {
 
 /** Returns what gathers so many groups of a crowd, and tells their sizes and how long each has waited. */
 function gatherer(commitMs: number, batchBytes = 100) {
-  const waiting = { batches: { length: 0 }, bytes: 0 };
+  const waiting = { calls: 0, bytes: 0 };
   let nowMs = 0;
   let come = (): void => undefined;
   const pause = async (): Promise<void> => {
@@ -25,16 +25,16 @@ function gatherer(commitMs: number, batchBytes = 100) {
   gathering.commitMs = commitMs;
   return async ({ callers, perTurn }: Crowd, groups: number) => {
     come = () => {
-      waiting.batches.length = Math.min(callers, waiting.batches.length + perTurn);
-      waiting.bytes = batchBytes * waiting.batches.length;
+      waiting.calls = Math.min(callers, waiting.calls + perTurn);
+      waiting.bytes = batchBytes * waiting.calls;
     };
     const [sizes, waitsMs]: [number[], number[]] = [[], []];
     while (sizes.length < groups) {
       const beganMs = nowMs;
-      waiting.batches.length = 0;
+      waiting.calls = 0;
       come();
       await gathering.wait();
-      sizes.push(waiting.batches.length);
+      sizes.push(waiting.calls);
       waitsMs.push(nowMs - beganMs);
     }
     return { sizes, waitsMs };

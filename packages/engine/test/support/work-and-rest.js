@@ -32,6 +32,7 @@ function fleeting() {
 
 const [times, call] = {
   fleeting: [100, () => some(200, fleeting).length],
+  write: [100, () => Promise.all(some(200, () => store.write([{ type: 'put', key: nextKey(), value }])))],
   put: [100, () => Promise.all(some(200, () => store.put(nextKey(), value)))],
   get: [300, () => Promise.all(some(64, () => store.get(nextKey(), { asOf: timestamp, signal })))],
   getMany: [1000, () => store.getMany(some(50, nextKey))],
