@@ -6,6 +6,7 @@ import { virtualClock } from '@clortho/testkit';
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Family } from '../../src/catalog/family.ts';
+import { Answers } from '../../src/commit/answers.ts';
 import { CommitQueue } from '../../src/commit/commit-queue.ts';
 import { type CommitMessage, open, type Store, type WriteResult } from '../../src/index.ts';
 import { BatchMemory } from '../../src/input/batch-memory.ts';
@@ -135,6 +136,15 @@ it('a row that a collector or a check refuses fails its own call', async () => {
   }
 });
 
+it('callers who shared the only batch of a commit are waited for, and one alone is not', async () => {
+  const areAwaited = (calls: number): Promise<boolean> => {
+    const answers = new Answers(systemClock);
+    answers.give([{ batch: { bytes: 10, calls }, resolve: () => undefined }], { timestamp: 1, token: {} });
+    return answers.given();
+  };
+  expect([await areAwaited(2), await areAwaited(1)]).toEqual([true, false]);
+});
+
 describe('a queue', () => {
   const family = {} as Family;
 
@@ -165,6 +175,15 @@ describe('a queue', () => {
     expect(memory.reserve(0)).toBe(20);
     expect(put(1)).toHaveLength(1);
     expect(named.map(({ batch }) => batch.calls)).toEqual([1, 1]);
+  });
+
+  it.each(['refuse', 'clear'] as const)('adds nothing to what has left it by %s', async (method) => {
+    const { queue, put, sizes } = newQueue();
+    const gone = Promise.allSettled(put(2));
+    queue[method](() => true, new Error('refused'));
+    expect(put(1)).toHaveLength(1);
+    expect(sizes()).toEqual([1]);
+    if (method === 'refuse') await gone;
   });
 
   it('sets nothing aside for those who wait for room', () => {
