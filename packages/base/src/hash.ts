@@ -50,15 +50,36 @@ export function hashBytes(bytes: Uint8Array, start: number, end: number, out: Ha
 export function hashWords(bytes: DataView, start: number, end: number, out: Hash64): void {
   let low = 0x9747b28c | 0;
   let high = 0x3c6ef372;
-  let offset = start;
-  for (; offset + 4 <= end; offset += 4) {
+  for (let offset = start; offset + 4 <= end; offset += 4) {
     const word = bytes.getInt32(offset, true);
     low = step(low, Math.imul(word, C1), C2);
     high = step(high, Math.imul(word, C4), C3);
   }
-  let rest = 0;
-  for (let shift = 0; offset < end; offset += 1, shift += 8) rest |= bytes.getUint8(offset) << shift;
-  finishInto(low, high, rest, end - start, out);
+  finishInto(low, high, restOf(bytes, start, end), end - start, out);
+}
+
+/**
+ * Hashes `count` slices as {@link hashWords} does, and faster: in one loop, and with no number that needs a box. `pairs` has the start and the length of each,
+ * and gets the low and the high half of its hash in their place.
+ */
+export function hashMany(bytes: DataView, pairs: Int32Array, count: number): void {
+  for (let at = 0; at < 2 * count; at += 2) {
+    const start = pairs[at] as number;
+    const length = pairs[at + 1] as number;
+    const end = start + length;
+    let low = 0x9747b28c | 0;
+    let high = 0x3c6ef372;
+    for (let offset = start; offset + 4 <= end; offset += 4) {
+      const word = bytes.getInt32(offset, true);
+      low = step(low, Math.imul(word, C1), C2);
+      high = step(high, Math.imul(word, C4), C3);
+    }
+    const rest = restOf(bytes, start, end);
+    const last = finish(step(low, Math.imul(rest, C1), C2) ^ length);
+    high = finish(step(high, Math.imul(rest, C4), C3) ^ Math.imul(last, C1) ^ length);
+    pairs[at] = finish(Math.imul(last, C3) ^ high);
+    pairs[at + 1] = high;
+  }
 }
 
 /** Returns the low half of the hash of `bytes`, an unsigned 32-bit number. */
@@ -68,10 +89,20 @@ export function hash32(bytes: Uint8Array): number {
   return out.low;
 }
 
+/** Returns the bytes behind the last whole word of a slice, the first one lowest. */
+function restOf(bytes: DataView, start: number, end: number): number {
+  const count = (end - start) & 3;
+  if (count === 0) return 0;
+  if (end - start > 4) return bytes.getInt32(end - 4, true) >>> (32 - 8 * count);
+  let rest = 0;
+  for (let offset = end - 1; offset >= start; offset -= 1) rest = (rest << 8) | bytes.getUint8(offset);
+  return rest;
+}
+
 function finishInto(low: number, high: number, rest: number, length: number, out: Hash64): void {
   const last = finish(step(low, Math.imul(rest, C1), C2) ^ length);
-  out.high = finish(step(high, Math.imul(rest, C4), C3) ^ Math.imul(last, C1) ^ length);
-  out.low = finish(Math.imul(last, C3) ^ out.high);
+  out.high = finish(step(high, Math.imul(rest, C4), C3) ^ Math.imul(last, C1) ^ length) >>> 0;
+  out.low = finish(Math.imul(last, C3) ^ out.high) >>> 0;
 }
 
 function step(lane: number, word: number, multiplier: number): number {
@@ -84,5 +115,5 @@ function finish(lane: number): number {
   mixed = Math.imul(mixed, C3);
   mixed ^= mixed >>> 13;
   mixed = Math.imul(mixed, C4);
-  return (mixed ^ (mixed >>> 16)) >>> 0;
+  return mixed ^ (mixed >>> 16);
 }

@@ -38,7 +38,7 @@ export { fetched } from './fetched.ts';
 export { Flight } from './flight.ts';
 export { FLUSH_BYTES_MAX, flushDirectory, flushFile, writeThrough } from './flush.ts';
 export { freeMemory } from './free-memory.ts';
-export { type Hash64, hash32, hashBytes, hashWords } from './hash.ts';
+export { type Hash64, hash32, hashBytes, hashMany, hashWords } from './hash.ts';
 export { ID_LENGTH, ID_MIN, type IdSource, idAtTime, idSource, isId, timeOfId } from './ids.ts';
 export { InvariantError, invariant } from './invariant.ts';
 export {

@@ -1,5 +1,6 @@
 /**
- * Copying and comparing bytes several at a time. Every access to an array is checked, and that is what it costs, not its width.
+ * Copying and comparing bytes several at a time. Every access to an array is checked, and that is what it costs, not its width: so what is left over
+ * is taken as a word that overlaps the one beside it.
  *
  * Invariants:
  * - No byte outside of the ranges that are given is looked at or written.
@@ -41,12 +42,14 @@ export function equalWords(
   rightAt: number,
   length: number,
 ): boolean {
-  let end = length;
-  for (; end >= 4; end -= 4)
-    if (left.getInt32(leftAt + end - 4, true) !== right.getInt32(rightAt + end - 4, true)) return false;
-  for (; end > 0; end -= 1)
-    if (left.getUint8(leftAt + end - 1) !== right.getUint8(rightAt + end - 1)) return false;
-  return true;
+  if (length < 4) {
+    for (let at = 0; at < length; at += 1)
+      if (left.getUint8(leftAt + at) !== right.getUint8(rightAt + at)) return false;
+    return true;
+  }
+  for (let at = length - 4; at > 0; at -= 4)
+    if (left.getInt32(leftAt + at, true) !== right.getInt32(rightAt + at, true)) return false;
+  return left.getInt32(leftAt, true) === right.getInt32(rightAt, true);
 }
 
 /** Returns a view of `words[start, end)`, which lie within them, in a third of the time that `subarray` takes. */
@@ -61,6 +64,10 @@ export function bytesOf(words: DataView, start: number, end: number): Uint8Array
 export function writeWords(target: DataView, at: number, source: DataView, start: number, end: number): void {
   let from = start;
   let to = at;
+  if (end - start < 4) {
+    for (; from < end; from += 1, to += 1) target.setUint8(to, source.getUint8(from));
+    return;
+  }
   for (; from + 32 <= end; from += 32, to += 32) {
     const first = source.getFloat64(from, true);
     const second = source.getFloat64(from + 8, true);
@@ -73,12 +80,6 @@ export function writeWords(target: DataView, at: number, source: DataView, start
     target.setFloat64(to + 16, third, true);
     target.setFloat64(to + 24, fourth, true);
   }
-  for (; from + 16 <= end; from += 16, to += 16) {
-    target.setInt32(to, source.getInt32(from, true), true);
-    target.setInt32(to + 4, source.getInt32(from + 4, true), true);
-    target.setInt32(to + 8, source.getInt32(from + 8, true), true);
-    target.setInt32(to + 12, source.getInt32(from + 12, true), true);
-  }
-  for (; from + 4 <= end; from += 4, to += 4) target.setInt32(to, source.getInt32(from, true), true);
-  for (; from < end; from += 1, to += 1) target.setUint8(to, source.getUint8(from));
+  for (; from + 4 < end; from += 4, to += 4) target.setInt32(to, source.getInt32(from, true), true);
+  target.setInt32(at + end - start - 4, source.getInt32(end - 4, true), true);
 }

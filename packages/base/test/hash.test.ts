@@ -7,6 +7,7 @@ import {
   type Hash64,
   hash32,
   hashBytes,
+  hashMany,
   hashWords,
 } from '../src/index.ts';
 
@@ -39,6 +40,21 @@ test('a slice hashes like a copy of it', async () => {
       hashWords(words, before.length, before.length + bytes.length, out);
       expect([out.low, out.high]).toEqual(hash(bytes));
       expect(hash32(bytes)).toBe(out.low);
+    }),
+  );
+});
+
+test('slices hash together as each does alone', async () => {
+  await fc.assert(
+    fc.property(fc.array(fc.uint8Array({ maxLength: 40 })), (slices) => {
+      const pairs = new Int32Array(2 * slices.length + 2).fill(-1);
+      let start = 0;
+      for (const [index, { length }] of slices.entries()) {
+        pairs.set([start, length], 2 * index);
+        start += length;
+      }
+      hashMany(new DataView(concatBytes(slices).buffer), pairs, slices.length);
+      expect([...pairs]).toEqual([...slices.flatMap((slice) => hash(slice).map((half) => half | 0)), -1, -1]);
     }),
   );
 });

@@ -144,7 +144,7 @@ export class RowPlaces {
   }
 
   /**
-   * Has the processor fetch the rows of `count` hashes side by side: all windows, then all values, then all keys. `hashes` has the low and the high half
+   * Has the processor fetch the rows of `count` hashes side by side: all windows, then all rows. `hashes` has the low and the high half
    * of each, and is written over. For each, `found` gets the slot that seems to have its row, for {@link findAt}, or -1.
    */
   prefetchMany(hashes: Int32Array, count: number, found: Int32Array): void {
@@ -164,9 +164,8 @@ export class RowPlaces {
       found[at] = slot;
       if (slot >= 0) hashes[rows++] = slot;
     }
-    for (let at = 0; at < rows; at += 1) sum ^= this.#fetchValue(hashes[at] as number);
-    for (let at = 0; at < rows; at += 1) sum ^= this.#fetchKey(hashes[at] as number);
     fetched[0] = sum;
+    this.#fetchRows(hashes, rows);
   }
 
   /** Looks for the newest row of a key in the file with an id, or in those that the run with a number shows whole. `low` and `high` are the halves of its hash. */
@@ -181,7 +180,7 @@ export class RowPlaces {
       if ((words[at] as number) >>> NAME_SHIFT !== name) continue;
       const file = this.#fileOf[handle] as PlacedFile;
       if (!(typeof where === 'string' ? file.id === where : isShownBy(where, file))) continue;
-      fetched[0] = this.#fetchKey(at) ^ this.#fetchValue(at);
+      fetched[0] = fetchRow(words, at, this.#keysOf, this.#valuesOf);
       if (hasBytesAt(this.#keysOf[handle] as DataView, this.#show(at), key)) return true;
     }
     return false;
@@ -272,20 +271,13 @@ export class RowPlaces {
     return -1;
   }
 
-  /** Reads the value of a slot whose block is held, and returns a number that means nothing. */
-  #fetchValue(at: number): number {
-    const second = this.#words[at + 1] as number;
-    const start = (this.#words[at + 2] as number) & START_MAX;
-    const end = start + (second & VALUE_BYTES_MAX);
-    if (start === end) return 0;
-    const values = this.#valuesOf[second >>> HANDLE_SHIFT] as DataView;
-    return values.getUint8(start) ^ values.getUint8((start + end) >>> 1) ^ values.getUint8(end - 1);
-  }
-
-  /** The same of its key, which is above another one, and so not empty. */
-  #fetchKey(at: number): number {
-    const keys = this.#keysOf[(this.#words[at + 1] as number) >>> HANDLE_SHIFT] as DataView;
-    return keys.getUint8((this.#words[at + 2] as number) >>> 16);
+  #fetchRows(slots: Int32Array, count: number): void {
+    const words = this.#words;
+    const keysOf = this.#keysOf;
+    const valuesOf = this.#valuesOf;
+    let sum = 0;
+    for (let at = 0; at < count; at += 1) sum ^= fetchRow(words, slots[at] as number, keysOf, valuesOf);
+    fetched[0] = sum;
   }
 
   /** Shows the row of a slot, and returns where its key starts. */
@@ -334,6 +326,18 @@ export class RowPlaces {
       if (this.#fileOf[(this.#words[at + 1] as number) >>> HANDLE_SHIFT] === NO_FILE) return at;
     return -1;
   }
+}
+
+/** Reads the row of a slot whose block is held, and returns a number that means nothing. Its key is above another one, and so not empty. */
+function fetchRow(words: Int32Array, at: number, keysOf: DataView[], valuesOf: DataView[]): number {
+  const second = words[at + 1] as number;
+  const starts = words[at + 2] as number;
+  const key = (keysOf[second >>> HANDLE_SHIFT] as DataView).getUint8(starts >>> 16);
+  const start = starts & START_MAX;
+  const end = start + (second & VALUE_BYTES_MAX);
+  if (start === end) return key;
+  const values = valuesOf[second >>> HANDLE_SHIFT] as DataView;
+  return key ^ values.getUint8(start) ^ values.getUint8((start + end) >>> 1) ^ values.getUint8(end - 1);
 }
 
 function isShownBy(run: number, file: Shown): boolean {

@@ -55,8 +55,10 @@ export class GetWaves {
   readonly #points: Pick<PointReads, 'prefetch'>;
   readonly #turns: Pick<Turns, 'look'>;
   readonly #getter: Getter;
-  /** Oldest first; the last one takes further gets while it has room. */
+  /** Oldest first. */
   readonly #waiting: Wave[] = [];
+  /** The last of them, which takes further gets while it has room. */
+  #last: Wave | undefined;
   readonly #spare: Wave[] = [];
   readonly #rounds = new Rounds(
     () => this.#waiting.length > 0,
@@ -81,7 +83,7 @@ export class GetWaves {
 
   /** Returns what a get comes to in the next wave. The key is copied; the options must not change any more. */
   join(key: Uint8Array, options: ReadOptions): Promise<OwnBytes | undefined> {
-    const last = this.#waiting.at(-1);
+    const last = this.#last;
     return (last === undefined || last.keys.count === PREFETCHED_MAX ? this.#begin() : last).add(
       key,
       options,
@@ -97,6 +99,7 @@ export class GetWaves {
     const wave = this.#spare.pop() ?? new Wave(this.#getter);
     wave.open();
     this.#waiting.push(wave);
+    this.#last = wave;
     this.#rounds.wake();
     return wave;
   }
@@ -105,6 +108,7 @@ export class GetWaves {
     const turn = this.#turns.look();
     if (turn !== undefined) await turn;
     const wave = this.#waiting.shift() as Wave;
+    if (wave === this.#last) this.#last = undefined;
     const earned = 2 * this.#points.prefetch(wave.keys.hash(), wave.keys.count) - WAVE_COST;
     this.#credit = Math.min(CREDIT_MAX, Math.max(0, this.#credit) + earned);
     await wave.release();

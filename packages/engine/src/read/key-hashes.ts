@@ -1,5 +1,5 @@
 /** The hashes of keys that are read one after the other: made once, to prefetch by and to look up by. */
-import { type Blank, blankOf, type Hash64, hashBytes, hashWords } from '@clortho/base';
+import { type Blank, blankOf, type Hash64, hashBytes, hashMany } from '@clortho/base';
 
 /** See the module. */
 export class KeyHashes {
@@ -17,13 +17,19 @@ export class KeyHashes {
   /** Takes in the key of a place. */
   set(place: number, key: Uint8Array): void {
     hashBytes(key, 0, key.length, this.#hash);
-    this.#keep(place);
+    this.halves[2 * place] = this.#hash.low;
+    this.halves[2 * place + 1] = this.#hash.high;
   }
 
-  /** The same for the key `words[start, end)`, and faster. */
-  setWords(place: number, words: DataView, start: number, end: number): void {
-    hashWords(words, start, end, this.#hash);
-    this.#keep(place);
+  /** Notes where the key of a place lies, for {@link KeyHashes.hashSlices}: until then it has no hash. */
+  setSlice(place: number, start: number, end: number): void {
+    this.halves[2 * place] = start;
+    this.halves[2 * place + 1] = end - start;
+  }
+
+  /** Takes in the keys of the first `count` places, which are slices of `words`. */
+  hashSlices(words: DataView, count: number): void {
+    hashMany(words, this.halves, count);
   }
 
   /** Returns the hash of the key of a place, until the next call. */
@@ -32,10 +38,5 @@ export class KeyHashes {
     hash.low = (this.halves[2 * place] as number) >>> 0;
     hash.high = (this.halves[2 * place + 1] as number) >>> 0;
     return hash;
-  }
-
-  #keep(place: number): void {
-    this.halves[2 * place] = this.#hash.low;
-    this.halves[2 * place + 1] = this.#hash.high;
   }
 }

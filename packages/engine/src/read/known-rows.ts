@@ -265,12 +265,12 @@ export class KnownRows implements RowShareholder {
   /** Hashes the keys of the rows `[from, to)`, and has the processor fetch side by side what is written over for them. */
   #prefetchTold({ columns, order }: ReducedRows, from: number, to: number): KeyHashes {
     const { bytes, keyStarts, keyEnds } = columns;
-    const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     const hashes = this.#toldHashes;
     for (let row = from; row < to; row += 1) {
       const operation = order[row] as number;
-      hashes.setWords(row - from, words, keyStarts[operation] as number, keyEnds[operation] as number);
+      hashes.setSlice(row - from, keyStarts[operation] as number, keyEnds[operation] as number);
     }
+    hashes.hashSlices(new DataView(bytes.buffer, bytes.byteOffset, bytes.length), to - from);
     this.#written.prefetchMany(hashes.halves, to - from);
     this.#rows.prefetchMany(hashes.halves, to - from, this.#toldSlots);
     return hashes;

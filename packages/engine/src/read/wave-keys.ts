@@ -6,6 +6,9 @@ import { NOT_RESIDENT } from './run-lookup.ts';
 /** The hash index has no longer keys. */
 export const KEY_BYTES_MAX = 256;
 
+/** So many bytes are copied faster one by one than by a call of the runtime. */
+const LOOP_BYTES_MAX = 24;
+
 const UNANSWERED = Array.from({ length: PREFETCHED_MAX }, (): typeof NOT_RESIDENT => NOT_RESIDENT);
 
 /** See the module. */
@@ -21,10 +24,12 @@ export class WaveKeys {
   /** Takes in a key that there is room for, and returns its place. */
   add(key: Uint8Array): number {
     const place = this.count++;
+    const { length } = key;
     let own = this.keys[place];
-    if (own?.length !== key.length)
-      own = this.keys[place] = new Uint8Array(this.words.buffer, place * KEY_BYTES_MAX, key.length);
-    own.set(key);
+    if (own?.length !== length)
+      own = this.keys[place] = new Uint8Array(this.words.buffer, place * KEY_BYTES_MAX, length);
+    if (length > LOOP_BYTES_MAX) own.set(key);
+    else for (let at = 0; at < length; at += 1) own[at] = key[at] as number;
     return place;
   }
 
@@ -37,8 +42,9 @@ export class WaveKeys {
   hash(): KeyHashes {
     for (let place = 0; place < this.count; place += 1) {
       const start = place * KEY_BYTES_MAX;
-      this.hashes.setWords(place, this.words, start, start + (this.keys[place] as Uint8Array).length);
+      this.hashes.setSlice(place, start, start + (this.keys[place] as Uint8Array).length);
     }
+    this.hashes.hashSlices(this.words, this.count);
     return this.hashes;
   }
 }
