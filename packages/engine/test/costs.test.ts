@@ -169,7 +169,7 @@ describe('on S3 and DynamoDB', () => {
     const aws = { region, s3Endpoint: s3.endpoint, dynamoDbEndpoint: dynamoDb.endpoint, credentials };
     const url = 's3://bucket/p?registers=dynamodb://table';
     const store = await open(url, {
-      ...quiet,
+      ...timeless,
       aws,
       shards: 16,
       tuning: { ...quiet.tuning, headFileBytes: 0 },
@@ -204,7 +204,7 @@ describe('on S3 and DynamoDB', () => {
     expect(await requestsOf(() => store.get('k'))).toEqual({});
     await store.close();
 
-    const small = await open(url, { ...quiet, aws });
+    const small = await open(url, { ...timeless, aws });
     expect(await requestsOf(() => small.put('k', 'v'))).toEqual({ UpdateItem: 1 });
     expect(await requestsOf(() => small.write(acrossShards(10, 'v')))).toEqual({ TransactWriteItems: 1 });
     const few = await requestsOf(async () => {
