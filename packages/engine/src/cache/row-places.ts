@@ -46,8 +46,8 @@ export const SLOT_BYTES: number = 4 * SLOT_WORDS;
 /** The most slots of a table. */
 export const SLOTS_MAX: number = 2 ** 26;
 
-/** A row for which none of so many slots is free is left out: one in forty where seven tenths are taken. */
-const WINDOW_SLOTS = 8;
+/** A row for which none of so many slots is free is left out: one in 130 where seven tenths are taken, and one in 2,700 where half are. */
+const WINDOW_SLOTS = 16;
 /** Most rows have one of the first three. */
 const LIKELY_WORDS = 3 * SLOT_WORDS;
 const LOAD_MAX = 0.7;

@@ -20,7 +20,7 @@ const LOOP_TEXT_MAX = 28;
  * @throws {ClorthoError} `CLORTHO_INVALID` if it is neither bytes nor well-formed text, or too long.
  */
 export function keyBytes(key: Bytes, what = 'key'): Uint8Array {
-  return sized(typeof key === 'string' ? encodeKey(key) : toBytes(key, what), KEY_BYTES_MAX, what);
+  return isBytes(key) && key.length > 0 && key.length <= KEY_BYTES_MAX ? key : otherKeyBytes(key, what);
 }
 
 /** Returns the {@link keyBytes} of a key for a call that goes on after it has returned: the caller cannot change them. */
@@ -63,6 +63,11 @@ export function valueBytes(value: Bytes): Uint8Array {
   const length = typeof value === 'string' ? pass(value) : -1;
   if (length >= 0) return bytesOf(passingWords, 0, length);
   return sized(toBytes(value, 'value'), VALUE_BYTES_MAX, 'value');
+}
+
+/** Apart, so that what most calls need is short enough for V8 to inline. */
+function otherKeyBytes(key: Bytes, what: string): Uint8Array {
+  return sized(typeof key === 'string' ? encodeKey(key) : toBytes(key, what), KEY_BYTES_MAX, what);
 }
 
 function encodeKey(text: string): Uint8Array {

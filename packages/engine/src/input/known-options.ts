@@ -37,6 +37,9 @@ import type {
 } from '../transaction/transaction.ts';
 import type { VerifyOptions } from '../verify/verify-report.ts';
 
+/** The options of a call that has none. */
+export const NO_OPTIONS: ReadOptions = Object.freeze({});
+
 /** Every name of `T`, and no other: the compiler checks both. */
 function namesOf<T>(names: { readonly [Name in keyof Required<T>]: true }): ReadonlySet<string> {
   return new Set(Object.keys(names));

@@ -25,6 +25,11 @@ export class DeletedRanges {
   readonly #timestamps: number[] = [0];
   #newest = 0;
 
+  /** No range delete lies above this timestamp. */
+  get newest(): number {
+    return this.#newest;
+  }
+
   /** Takes in the ranges of a commit, which are disjoint and ascending. Their bounds are copied. */
   add(ranges: readonly Range[], timestamp: number): void {
     if (ranges.length === 0) return;

@@ -15,9 +15,10 @@
  */
 import { type Hash64, Rounds } from '@clortho/base';
 import type { OwnBytes, ReadOptions } from '../api.ts';
-import type { Peeked, PointReads } from './point-reads.ts';
+import { NO_OPTIONS } from '../input/known-options.ts';
+import type { PointReads } from './point-reads.ts';
 import { PREFETCHED_MAX } from './prefetched-rows.ts';
-import { NOT_RESIDENT } from './run-lookup.ts';
+import { NOT_RESIDENT, type Peeked } from './run-lookup.ts';
 import type { Turns } from './turns.ts';
 import { KEY_BYTES_MAX, WaveKeys } from './wave-keys.ts';
 
@@ -47,8 +48,6 @@ const CREDIT_MAX = 2048;
 const PATIENCE = 2048;
 const WAVES_MAX = 32;
 const SPARE_WAVES_MAX = 8;
-/** In place of the options of a get that was made: their signal may hold anything. */
-const LET_GO: ReadOptions = {};
 
 /** See the module. */
 export class GetWaves {
@@ -112,6 +111,7 @@ export class GetWaves {
     const earned = 2 * this.#points.prefetch(wave.keys.hash(), wave.keys.count) - WAVE_COST;
     this.#credit = Math.min(CREDIT_MAX, Math.max(0, this.#credit) + earned);
     await wave.release();
+    wave.clear();
     if (this.#spare.length < SPARE_WAVES_MAX) this.#spare.push(wave);
   }
 }
@@ -119,7 +119,7 @@ export class GetWaves {
 /** Gets that wait for one promise. Its reactions run in the order in which they were added, so one function serves all of them. */
 class Wave implements WaveGets {
   readonly keys = new WaveKeys();
-  readonly options: ReadOptions[] = [];
+  readonly options: ReadOptions[] = Array.from({ length: PREFETCHED_MAX }, () => NO_OPTIONS);
   values: Peeked[] = this.keys.unanswered();
   readonly #getter: Getter;
   #next = 0;
@@ -131,15 +131,14 @@ class Wave implements WaveGets {
   }
 
   open(): void {
-    this.keys.count = 0;
-    this.#next = 0;
     this.#released = new Promise((resolve) => {
       this.#resolve = resolve;
     });
   }
 
   add(key: Uint8Array, options: ReadOptions): Promise<OwnBytes | undefined> {
-    this.options[this.keys.add(key)] = options;
+    const place = this.keys.add(key);
+    if (options !== NO_OPTIONS) this.options[place] = options;
     return this.#released.then(this.#getNext);
   }
 
@@ -151,14 +150,21 @@ class Wave implements WaveGets {
     return this.#released;
   }
 
+  /** Lets go of values, and of options: their signals may hold anything. */
+  clear(): void {
+    const { keys, options } = this;
+    for (let place = 0; place < keys.count; place += 1)
+      if (options[place] !== NO_OPTIONS) options[place] = NO_OPTIONS;
+    keys.count = 0;
+    this.#next = 0;
+    this.values = keys.unanswered();
+  }
+
   readonly #getNext = (): Got => {
     const place = this.#next++;
-    const options = this.options[place] as ReadOptions;
     const value = this.values[place];
-    this.options[place] = LET_GO;
-    this.values[place] = NOT_RESIDENT;
     if (value !== NOT_RESIDENT) return value;
-    const { keys, hashes } = this.keys;
-    return this.#getter.get(keys[place] as Uint8Array, options, hashes.at(place));
+    const { keys, options } = this;
+    return this.#getter.get(keys.keyAt(place), options[place] as ReadOptions, keys.hashes.at(place));
   };
 }

@@ -32,11 +32,21 @@ export class KeyHashes {
     hashMany(words, this.halves, count);
   }
 
+  /** Returns the low half of the hash of the key of a place, with a sign, … */
+  lowAt(place: number): number {
+    return this.halves[2 * place] as number;
+  }
+
+  /** … and the high one. */
+  highAt(place: number): number {
+    return this.halves[2 * place + 1] as number;
+  }
+
   /** Returns the hash of the key of a place, until the next call. */
   at(place: number): Hash64 {
     const hash = this.#hash;
-    hash.low = (this.halves[2 * place] as number) >>> 0;
-    hash.high = (this.halves[2 * place + 1] as number) >>> 0;
+    hash.low = this.lowAt(place) >>> 0;
+    hash.high = this.highAt(place) >>> 0;
     return hash;
   }
 }

@@ -19,7 +19,8 @@ import { EMPTY_BYTES, type Hash64 } from '@clortho/base';
 import type { MissCurve, RowCache, RowCacheStats } from '@clortho/block-cache';
 import type { Resolved } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
-import { PUT } from '@clortho/sst';
+import { NEVER, PUT } from '@clortho/sst';
+import type { OwnBytes } from '../api.ts';
 import { curveOfShares, ROW_OVERHEAD_BYTES, type RowShareholder } from '../cache/cache-balance.ts';
 import { MissCosts } from '../cache/miss-costs.ts';
 import type { Tables } from '../cache/tables.ts';
@@ -29,13 +30,16 @@ import { holdsKey } from './file-bounds.ts';
 import { KeyHashes } from './key-hashes.ts';
 import { Lineages } from './lineages.ts';
 import { MissedKeys } from './missed-keys.ts';
+import type { SlotRead } from './prefetched-rows.ts';
 import { deletedUpTo } from './range-deletes.ts';
 import { hasExpired, type ReadTime } from './read-time.ts';
 import { RecentKeys } from './recent-keys.ts';
 import { RowShares } from './row-shares.ts';
+import type { Peeked } from './run-lookup.ts';
 import { TellingCredit } from './telling-credit.ts';
 import { mayExpire } from './time-of-read.ts';
-import { KEY_BYTES_MAX, type WaveKeys } from './wave-keys.ts';
+import { valueOfWords } from './value-of.ts';
+import { KEY_BYTES_MAX } from './wave-keys.ts';
 
 /** The mark of a row that was the truth after the last commit that we knew of then, … */
 const FOLLOWED = 1;
@@ -140,24 +144,51 @@ export class KnownRows implements RowShareholder {
     return isLog(family) ? undefined : this.#find(family, files, asOf, now, key, hash, 0);
   }
 
-  /** As {@link find} of a key of a wave, in the slot that {@link prefetchMany} has named. */
-  findAt(
-    slot: number,
-    family: Family,
-    files: FamilyFiles,
-    asOf: number,
-    now: number,
-    { keys, words, hashes }: WaveKeys,
-    place: number,
-  ): KnownRow | null | undefined {
-    const key = keys[place] as Uint8Array;
-    const rows = this.#rows.findAt(slot, family.record.number, words, place * KEY_BYTES_MAX, key.length);
-    return rows && this.#judge(rows, family, files, asOf, now, key, hashes.at(place), 0);
+  /** As {@link find} of some keys of a wave, in the slots that {@link prefetchMany} has named. Fills in the `values` that are known, as copies. */
+  findMany({ family, files, asOf, now, keys, candidates, from, to }: SlotRead, values: Peeked[]): void {
+    const { places, slots } = candidates;
+    const { toldFrom, deleted } = this.lineages.commitsOf(files);
+    // Of a value that was followed since then `#judge` would ask nothing, and it is too long for V8 to inline.
+    const followedFrom = mayExpire(family) ? NEVER : Math.max(toldFrom, deleted.newest);
+    const space = family.record.number;
+    const { words, lengths, hashes } = keys;
+    for (let at = from; at < to; at += 1) {
+      const place = places[at] as number;
+      const length = lengths[place] as number;
+      const rows = this.#rows.findAt(slots[at] as number, space, words, place * KEY_BYTES_MAX, length);
+      if (rows === undefined) continue;
+      const { mark, since, until, valueStart, valueEnd } = rows;
+      if (mark !== FOLLOWED || until < followedFrom || asOf < since || valueEnd < valueStart) {
+        const row = this.#judge(rows, family, files, asOf, now, keys.keyAt(place), hashes.at(place), 0);
+        if (row !== undefined) values[place] = knownValue(row);
+        continue;
+      }
+      this.#credit.noteHit();
+      this.#hits += 1;
+      if (asOf > until) rows.extend(asOf);
+      if (!this.curve.isPaused) this.#sampleHit(rows, files, hashes.highAt(place) ^ space, keys.keyAt(place));
+      values[place] = valueOfWords(rows.words, valueStart, valueEnd);
+    }
+  }
+
+  /** Moves those candidates to the front whose {@link writtenUpTo} is below `oldest`, and returns where they end. */
+  keepUnwritten({ files, keys, candidates, from, to }: SlotRead, oldest: number): number {
+    if (this.lineages.commitsOf(files).toldFrom >= oldest) return from;
+    const { places, slots } = candidates;
+    const { hashes } = keys;
+    let end = from;
+    for (let at = from; at < to; at += 1) {
+      const place = places[at] as number;
+      if (this.#written.writtenUpTo(hashes.lowAt(place), hashes.highAt(place)) >= oldest) continue;
+      places[end] = place;
+      slots[end++] = slots[at] as number;
+    }
+    return end;
   }
 
   /** Counts a read that goes another way after {@link find}, which it may have asked twice. */
-  noteMiss(family: Family): void {
-    if (!isLog(family)) this.#misses += 1;
+  noteMiss(family: Family, count = 1): void {
+    if (!isLog(family)) this.#misses += count;
   }
 
   /** Tells whether there is a row of a key, of whatever time. `hash` is that of the key. */
@@ -354,6 +385,11 @@ export class KnownRows implements RowShareholder {
     this.#missed ??= new MissedKeys(this.#rows.count * this.#shareBytes);
     return this.#missed.knocks(low, high);
   }
+}
+
+/** Returns a copy of the value of a row, if it has one. */
+export function knownValue(row: KnownRow | null): OwnBytes | undefined {
+  return row === null ? undefined : valueOfWords(row.words, row.valueStart, row.valueEnd);
 }
 
 /** Tells whether a row says that its key had no value by the clock, after the last commit then, and a read is no earlier in either. */

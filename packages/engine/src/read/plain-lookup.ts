@@ -14,12 +14,17 @@ import type { Hash64 } from '@clortho/base';
 import type { CompactionFile } from '@clortho/compaction';
 import { type FamilyFiles, NO_FILES } from '@clortho/manifest';
 import { BLOCKED, END, FoundRow, NEVER, NO_RANGE_DELETE, PUT, ROW, type Sst, type Step } from '@clortho/sst';
-import { isWorthIndexing } from '../cache/hash-index.ts';
+import type { OwnBytes } from '../api.ts';
+import { type HashIndex, isWorthIndexing } from '../cache/hash-index.ts';
 import type { Tables } from '../cache/tables.ts';
 import { type Fences, fencesOf } from './fences.ts';
 import { holdsKey, isCut, isFromLower, spans } from './file-bounds.ts';
+import type { KnownRows } from './known-rows.ts';
+import type { SlotRead } from './prefetched-rows.ts';
 import { deletedUpTo } from './range-deletes.ts';
-import { KEY_BYTES_MAX, type WaveKeys } from './wave-keys.ts';
+import type { Peeked } from './run-lookup.ts';
+import { valueOfWords } from './value-of.ts';
+import { KEY_BYTES_MAX } from './wave-keys.ts';
 
 /** After so many keys in a row that were in current, its filters are not asked first: they would say yes, and that takes a wait for memory. */
 const FOUND_IN_A_ROW = 8;
@@ -63,20 +68,22 @@ export class PlainLookup {
     return writtenUpTo < oldest && this.#tables.blocks.index.findInRun(fences.run, key, low, high);
   }
 
-  /** The same of a key of a wave, by the slot that was prefetched for it. */
-  isIndexedAt(
-    slot: number,
-    files: Files,
-    { keys, words }: WaveKeys,
-    place: number,
-    writtenUpTo: number,
-  ): boolean {
-    const { oldest, fences } = this.#outlineOf(files);
-    const { length } = keys[place] as Uint8Array;
-    return (
-      writtenUpTo < oldest &&
-      this.#tables.blocks.index.findAt(slot, fences.run, words, place * KEY_BYTES_MAX, length)
-    );
+  /** The same of some keys of a wave, by the slots that were prefetched for them. Fills in `values` with copies, and returns how many. */
+  findMany(read: SlotRead, known: Pick<KnownRows, 'keepUnwritten'>, values: Peeked[]): number {
+    const { oldest, fences } = this.#outlineOf(read.files);
+    const { index } = this.#tables.blocks;
+    const { places, slots } = read.candidates;
+    const { lengths, words } = read.keys;
+    const { run } = fences;
+    let found = 0;
+    for (let at = read.from, to = known.keepUnwritten(read, oldest); at < to; at += 1) {
+      const place = places[at] as number;
+      const length = lengths[place] as number;
+      if (!index.findAt(slots[at] as number, run, words, place * KEY_BYTES_MAX, length)) continue;
+      values[place] = indexedValue(index);
+      found += 1;
+    }
+    return found;
   }
 
   /**
@@ -179,6 +186,11 @@ export class PlainLookup {
     const step = this.#findInDelta(inputs.delta, key, hash, NEVER);
     return step === END ? this.#findInCurrent(inputs.current, fencesOf(inputs.current), key, hash) : step;
   }
+}
+
+/** Returns a copy of the value that the hash index shows. */
+export function indexedValue({ places }: HashIndex): OwnBytes {
+  return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
 }
 
 function outlineOf(files: Files): Outline {

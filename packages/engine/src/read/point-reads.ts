@@ -16,20 +16,17 @@ import type { Family } from '../catalog/family.ts';
 import { checkOutsideFilter } from '../catalog/filter-guard.ts';
 import type { KeyHashes } from './key-hashes.ts';
 import type { KnownFolds } from './known-folds.ts';
-import type { KnownRow, KnownRows } from './known-rows.ts';
+import { type KnownRows, knownValue } from './known-rows.ts';
 import { Lookup, LookupTarget } from './lookup.ts';
 import { GETS_IN_FLIGHT_MAX } from './lookup-groups.ts';
-import { INDEXED, PlainLookup } from './plain-lookup.ts';
-import { PrefetchedRows } from './prefetched-rows.ts';
+import { INDEXED, indexedValue, PlainLookup } from './plain-lookup.ts';
+import { type Candidates, PrefetchedRows, type SlotRead } from './prefetched-rows.ts';
 import { expiredUpTo, hasExpired, NO_FLOOR, type ReadTime } from './read-time.ts';
-import { NOT_RESIDENT, peekResolved, runLookup, type UseFound } from './run-lookup.ts';
+import { NOT_RESIDENT, type Peeked, peekResolved, runLookup, type UseFound } from './run-lookup.ts';
 import { checkHorizon, latestTime, mayExpire, timeOf } from './time-of-read.ts';
 import type { Turns } from './turns.ts';
 import { valueOf, valueOfWords } from './value-of.ts';
 import type { WaveKeys } from './wave-keys.ts';
-
-/** What memory has to say of a key: its value, that it has none, or nothing. */
-export type Peeked = OwnBytes | undefined | typeof NOT_RESIDENT;
 
 /** What a read that cannot wait may look at: the memory of the process, or also blocks of files that the system has at hand. */
 export type Reach = 'memory' | 'files';
@@ -92,8 +89,13 @@ export class PointReads {
 
   /** As {@link PointReads.peekByHash} of the keys that were prefetched last, where their slots answer. Fills in `values`, which are NOT_RESIDENT at first. */
   peekBySlots(read: WaveRead, values: Peeked[]): void {
-    this.#peekKnown(read, values);
-    if (read.asOf === undefined && !mayExpire(read.family)) this.#peekIndexed(read, values);
+    const rows = this.#context.known;
+    const { known, indexed } = this.#prefetched;
+    for (let some = nextRead(read, known, 0); some !== undefined; some = nextRead(read, known, some.to))
+      rows.findMany(some, values);
+    if (read.asOf !== undefined || mayExpire(read.family)) return;
+    for (let some = nextRead(read, indexed, 0); some !== undefined; some = nextRead(read, indexed, some.to))
+      rows.noteMiss(read.family, this.#plain.findMany(some, rows, values));
   }
 
   /** The same, and then by their hashes. */
@@ -103,14 +105,7 @@ export class PointReads {
     for (let place = 0; place < keys.count; place += 1) {
       const state = states[place];
       if (values[place] !== NOT_RESIDENT || state === undefined) continue;
-      values[place] = this.peekByHash(
-        state,
-        family,
-        keys.keys[place] as Uint8Array,
-        asOf,
-        now,
-        keys.hashes.at(place),
-      );
+      values[place] = this.peekByHash(state, family, keys.keyAt(place), asOf, now, keys.hashes.at(place));
     }
   }
 
@@ -154,7 +149,7 @@ export class PointReads {
     const writtenUpTo = known.writtenUpTo(files, hash);
     if (!this.#plain.isIndexed(files, key, hash.low | 0, hash.high | 0, writtenUpTo)) return NOT_RESIDENT;
     known.noteMiss(family);
-    return indexedValue(tables);
+    return indexedValue(tables.blocks.index);
   }
 
   /** Returns what a lookup reads where {@link peek} has no answer. */
@@ -199,46 +194,6 @@ export class PointReads {
     }
   }
 
-  #peekKnown({ keys, states, family, asOf, now }: WaveRead, values: Peeked[]): void {
-    const { known } = this.#context;
-    const { count, places, slots } = this.#prefetched.known;
-    let last: ShardState | undefined;
-    let files = NO_FILES;
-    for (let at = 0; at < count; at += 1) {
-      const place = places[at] as number;
-      const state = states[place];
-      if (state === undefined) continue;
-      if (state !== last) files = filesOf((last = state), family);
-      const row = known.findAt(
-        slots[at] as number,
-        family,
-        files,
-        asOf ?? state.head.upper,
-        asOf === undefined ? now : 0,
-        keys,
-        place,
-      );
-      if (row !== undefined) values[place] = knownValue(row);
-    }
-  }
-
-  #peekIndexed({ keys, states, family }: WaveRead, values: Peeked[]): void {
-    const { known, tables } = this.#context;
-    const { count, places, slots } = this.#prefetched.indexed;
-    let last: ShardState | undefined;
-    let files = NO_FILES;
-    for (let at = 0; at < count; at += 1) {
-      const place = places[at] as number;
-      const state = states[place];
-      if (state === undefined) continue;
-      if (state !== last) files = filesOf((last = state), family);
-      const writtenUpTo = known.writtenUpTo(files, keys.hashes.at(place));
-      if (!this.#plain.isIndexedAt(slots[at] as number, files, keys, place, writtenUpTo)) continue;
-      known.noteMiss(family);
-      values[place] = indexedValue(tables);
-    }
-  }
-
   /** A processor looks some two hundred instructions ahead: only what is asked for within those is fetched side by side. */
   #hashAndPrefetch(key: Uint8Array): Hash64 {
     const hash = this.#hash;
@@ -276,7 +231,7 @@ export class PointReads {
         writtenUpTo,
         mayEnd ? judgedUpTo(family, time) : NO_FLOOR,
       );
-      if (step === INDEXED) return indexedValue(target.tables);
+      if (step === INDEXED) return indexedValue(target.tables.blocks.index);
       if (step !== ROW) return step === BLOCKED ? NOT_RESIDENT : undefined;
       if (mayEnd && hasExpired(family, key, found.timestamp, found.valueBytes, found, time.expiryAt))
         return undefined;
@@ -336,14 +291,31 @@ export function toVersion(resolved: Resolved): FoundVersion {
   return { value: valueOf(resolved), timestamp: resolved.timestamp };
 }
 
-function knownValue(row: KnownRow | null): OwnBytes | undefined {
-  return row === null ? undefined : valueOfWords(row.words, row.valueStart, row.valueEnd);
-}
-
-/** Returns the value that the hash index shows. */
-function indexedValue({ blocks }: Tables): OwnBytes {
-  const { places } = blocks.index;
-  return valueOfWords(places.valueWords, places.valueStart, places.valueEnd);
+/** Returns the candidates from one on that lie in its shard; nothing if there are none that read. */
+function nextRead(
+  { keys, states, family, asOf, now }: WaveRead,
+  candidates: Candidates,
+  start: number,
+): SlotRead | undefined {
+  const { count, places } = candidates;
+  for (let from = start; from < count; from += 1) {
+    const state = states[places[from] as number];
+    if (state === undefined) continue;
+    let to = from + 1;
+    while (to < count && states[places[to] as number] === state) to += 1;
+    const files = filesOf(state, family);
+    return {
+      family,
+      files,
+      asOf: asOf ?? state.head.upper,
+      now: asOf === undefined ? now : 0,
+      keys,
+      candidates,
+      from,
+      to,
+    };
+  }
+  return undefined;
 }
 
 /** Returns up to which timestamp a row may have expired. */

@@ -11,20 +11,35 @@
  * Invariants:
  * - A slot is a guess from a hash. Who reads by it compares the key, so it changes no answer, whatever has happened since.
  */
+import type { FamilyFiles } from '@clortho/manifest';
 import type { HashIndex } from '../cache/hash-index.ts';
+import type { Family } from '../catalog/family.ts';
 import type { KeyHashes } from './key-hashes.ts';
 import type { KnownRows } from './known-rows.ts';
+import type { WaveKeys } from './wave-keys.ts';
 
 /** The rows of so many keys are prefetched together. */
 export const PREFETCHED_MAX = 64;
 
 /** The keys that seem to have a row in one table. */
-class Candidates {
+export class Candidates {
   count = 0;
   /** Of each its place among the keys, … */
   readonly places: Int32Array = new Int32Array(PREFETCHED_MAX);
   /** … and its slot in the table. */
   readonly slots: Int32Array = new Int32Array(PREFETCHED_MAX);
+}
+
+/** The candidates `[from, to)` of a wave, which read the same files as of the same time. */
+export interface SlotRead {
+  readonly family: Family;
+  readonly files: FamilyFiles;
+  readonly asOf: number;
+  readonly now: number;
+  readonly keys: WaveKeys;
+  readonly candidates: Candidates;
+  readonly from: number;
+  readonly to: number;
 }
 
 /** See the module. Fields are of the last fetch. */

@@ -32,7 +32,7 @@ import type { Family } from '../catalog/family.ts';
 import { checkOutsideFilter } from '../catalog/filter-guard.ts';
 import { checkKeys, heldKeyBytes, keyBytes } from '../input/bytes.ts';
 import { KeyList } from '../input/key-list.ts';
-import { checkReadNames } from '../input/known-options.ts';
+import { checkReadNames, NO_OPTIONS } from '../input/known-options.ts';
 import { keyIntervalOf, OwnedRead } from '../input/range.ts';
 import { isSameTime, startTimestampOf, timestampOf } from '../input/time.ts';
 import type { TimeMode } from '../options.ts';
@@ -44,18 +44,11 @@ import type { KnownFolds } from './known-folds.ts';
 import type { KnownGaps } from './known-gaps.ts';
 import { LookupTarget } from './lookup.ts';
 import { Lookups, resolvingTo } from './lookups.ts';
-import {
-  type FoundVersion,
-  filesOf,
-  type Peeked,
-  type PointReads,
-  type Reach,
-  toVersion,
-} from './point-reads.ts';
+import { type FoundVersion, filesOf, type PointReads, type Reach, toVersion } from './point-reads.ts';
 import { PREFETCHED_MAX } from './prefetched-rows.ts';
 import { RangeScan, ReadStart, type ScanSource } from './range-scan.ts';
 import { checkStillKept, entryOf, type HistoryPages, readHistory } from './read-history.ts';
-import { NOT_RESIDENT } from './run-lookup.ts';
+import { NOT_RESIDENT, type Peeked } from './run-lookup.ts';
 import { type BeginScan, type ReadCheck, Scan, type ScanObserver } from './scan.ts';
 import { checkedAsOf, checkHorizon, nowOf, refuseMilliseconds, truncated } from './time-of-read.ts';
 import { BYTES_PER_LOOK, FILES_PER_LOOK, type Turns } from './turns.ts';
@@ -98,9 +91,6 @@ export function readerAt(context: ReaderContext, timestamp: number): Reader {
   };
   return new Reader({ ...context, time: 'clock', clock: stopped });
 }
-
-/** The options of a read that has none. */
-export const NO_OPTIONS: ReadOptions = Object.freeze({});
 
 /** To hand out a version of a history takes as long as so many rows of a scan. */
 const ROWS_PER_VERSION = 8;
@@ -347,10 +337,11 @@ export class Reader {
       const asOf = first.asOf === undefined ? undefined : this.#timestampNow(first.asOf, view);
       if (asOf === undefined && first.asOf !== undefined) return;
       const states = arrayOfLength<ShardState | undefined>(keys.count);
+      const only = view.shards.length === 1 ? view.shards[0] : undefined;
       for (let place = 0; place < keys.count; place += 1) {
         const own = options[place] as ReadOptions;
         if (own !== first && (own.family !== first.family || !isSameTime(own.asOf, first.asOf))) continue;
-        const state = stateOf(view, keys.keys[place] as Uint8Array);
+        const state = only ?? stateOf(view, keys.keyAt(place));
         if (asOf !== undefined) checkHorizon(state, family, asOf);
         if (asOf === undefined || asOf <= settledTimestamp(state.head)) states[place] = state;
       }

@@ -2,12 +2,16 @@
 import { throwIfAborted } from '@clortho/base';
 import type { Resolved } from '@clortho/compaction';
 import { BLOCKED } from '@clortho/sst';
+import type { OwnBytes } from '../api.ts';
 import type { Lookup, LookupTarget } from './lookup.ts';
 import { loadRangeDeletes } from './range-deletes.ts';
 import type { Turns } from './turns.ts';
 
 /** Memory cannot answer; the asynchronous call can. */
 export const NOT_RESIDENT: unique symbol = Symbol('not resident');
+
+/** What memory has to say of a key: its value, that it has none, or nothing. */
+export type Peeked = OwnBytes | undefined | typeof NOT_RESIDENT;
 
 /** What is made of a version that was found. */
 export type UseFound<T> = (resolved: Resolved, target: LookupTarget, key: Uint8Array) => T;

@@ -4,6 +4,7 @@ import { encodeUtf8, type Hash64, hashBytes, randomBelow, seededRandom, systemCl
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type OpenOptions, open, type ReadOptions, type Store } from '../../src/index.ts';
+import { NO_OPTIONS } from '../../src/input/known-options.ts';
 import { type Getter, GetWaves } from '../../src/read/get-waves.ts';
 import { PointReads } from '../../src/read/point-reads.ts';
 import { codeOf, text } from '../support/answers.ts';
@@ -73,10 +74,12 @@ describe('waves', () => {
   it('make only those gets by themselves that were not answered together, wave after wave', async () => {
     const { waves } = newWaves(
       (key) => encodeUtf8(`alone ${key[0]}`) as Uint8Array<ArrayBuffer>,
-      ({ keys: { count, keys }, values }) => {
-        for (const [place, [first = 0]] of keys.slice(0, count).entries())
+      ({ keys, values }) => {
+        for (let place = 0; place < keys.count; place += 1) {
+          const [first = 0] = keys.keyAt(place);
           if (first % 3 > 0)
             values[place] = first % 3 === 1 ? undefined : new Uint8Array(encodeUtf8(`${first}`));
+        }
       },
     );
     await fc.assert(
@@ -87,6 +90,15 @@ describe('waves', () => {
         );
       }),
     );
+  });
+
+  it('give a get without options none of an earlier wave', async () => {
+    const { waves } = newWaves((_, { family = 'none' }) => new Uint8Array(encodeUtf8(family)));
+    for (const options of [{ family: 'first' }, NO_OPTIONS]) {
+      const answers = await Promise.all([waves.join(KEY, options), waves.join(KEY, options)]);
+      expect(answers.map(text)).toEqual([options.family ?? 'none', options.family ?? 'none']);
+      await waves.rest();
+    }
   });
 
   it('make every get with its own key, hash, options and context, whatever the others throw or call', async () => {
@@ -241,6 +253,50 @@ describe('a store with many callers', () => {
       expect(new Set(await getAll(store, { asOf: timestamp - 1 }))).toEqual(new Set([undefined]));
     },
   );
+
+  it('answers as a model does of any time, whoever has put, deleted or deleted ranges', async () => {
+    const keys = Array.from({ length: 16 }, (_, number) => String.fromCodePoint(97 + number));
+    const place = fc.nat(keys.length - 1);
+    const step = fc.record({
+      kind: fc.constantFrom('put', 'put', 'del', 'deleteRange'),
+      places: fc.tuple(place, place).map((both) => both.toSorted((left, right) => left - right)),
+      isOwn: fc.boolean(),
+      /** How many commits back the reads after it look. */
+      reads: fc.array(fc.nat(3), { maxLength: 4 }),
+    });
+    let stores = 0;
+    await fc.assert(
+      fc.property(fc.array(step, { maxLength: 16 }), fc.boolean(), async (steps, isSplit) => {
+        const url = `memory:model-of-waves-${stores++}`;
+        const options = { compaction: 'manual', clock: STOPPED } as const;
+        await using store = await open(url, { ...options, shards: isSplit ? ['h'] : [] });
+        await using other = await open(url, options);
+        const first = await store.write(keys.map((key) => ({ type: 'put', key, value: key })));
+        const states = [{ timestamp: first.timestamp, values: keys as (string | undefined)[] }];
+        await store.getMany(keys);
+        for (const [at, { kind, places, isOwn, reads }] of steps.entries()) {
+          const [from = 0, last = 0] = places;
+          const [key, end] = [keys[from] as string, `${keys[last]}0`];
+          const operation = {
+            put: { type: 'put', key, value: `${at}` },
+            del: { type: 'del', key },
+            deleteRange: { type: 'deleteRange', start: key, end },
+          } as const;
+          const { timestamp, token } = await (isOwn ? store : other).write([operation[kind]]);
+          await store.get('z', { atLeast: token });
+          const values = [...(states[0]?.values ?? [])];
+          values.fill(kind === 'put' ? `${at}` : undefined, from, 1 + (kind === 'deleteRange' ? last : from));
+          states.unshift({ timestamp, values });
+          for (const back of reads.filter((commits) => commits < states.length)) {
+            const found = await store.getMany(keys, {
+              asOf: back === 0 ? undefined : states[back]?.timestamp,
+            });
+            expect(found.map(text)).toEqual(states[back]?.values);
+          }
+        }
+      }),
+    );
+  });
 
   it('reads as of Dates, of which some are the same', async () => {
     let nowMs = Date.now();

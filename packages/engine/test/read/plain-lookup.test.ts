@@ -26,6 +26,7 @@ import { fileEntryOf } from '../../src/commit/file-entry-of.ts';
 import { open } from '../../src/index.ts';
 import { holdsKey } from '../../src/read/file-bounds.ts';
 import { INDEXED, PlainLookup } from '../../src/read/plain-lookup.ts';
+import { Candidates, type SlotRead } from '../../src/read/prefetched-rows.ts';
 import { NO_FLOOR } from '../../src/read/read-time.ts';
 import { WaveKeys } from '../../src/read/wave-keys.ts';
 import { newBackends } from '../support/backends.ts';
@@ -76,11 +77,12 @@ function isIndexedAt(
   number: number,
   key = keyOf(number),
 ): boolean {
-  const [keys, slots] = [new WaveKeys(), new Int32Array(1)];
+  const [keys, candidates] = [new WaveKeys(), new Candidates()];
   keys.add(keyOf(number));
-  index.places.prefetchMany(keys.hash().halves, 1, slots);
-  const [slot = -1] = slots;
-  return slot >= 0 && lookup.isIndexedAt(slot, files, keys, keys.add(key), 0);
+  index.places.prefetchMany(keys.hash().halves, 1, candidates.slots);
+  candidates.places[0] = keys.add(key);
+  const read = { files, keys, candidates, from: 0, to: candidates.slots[0] === -1 ? 0 : 1 } as SlotRead;
+  return lookup.findMany(read, { keepUnwritten: ({ to }) => to }, []) === 1;
 }
 
 function lookupIn(ssts: ReadonlyMap<string, Sst>, standIns: StandIns): PlainLookup {
