@@ -291,7 +291,7 @@ export function toVersion(resolved: Resolved): FoundVersion {
   return { value: valueOf(resolved), timestamp: resolved.timestamp };
 }
 
-/** Returns the candidates from one on that lie in its shard; nothing if there are none that read. */
+/** Brings together the candidates of the next shard from `start` on, and returns them; nothing if none is left that has a shard. */
 function nextRead(
   { keys, states, family, asOf, now }: WaveRead,
   candidates: Candidates,
@@ -302,7 +302,8 @@ function nextRead(
     const state = states[places[from] as number];
     if (state === undefined) continue;
     let to = from + 1;
-    while (to < count && states[places[to] as number] === state) to += 1;
+    for (let at = to; at < count; at += 1)
+      if (states[places[at] as number] === state) candidates.swap(at, to++);
     const files = filesOf(state, family);
     return {
       family,

@@ -28,6 +28,18 @@ export class Candidates {
   readonly places: Int32Array = new Int32Array(PREFETCHED_MAX);
   /** … and its slot in the table. */
   readonly slots: Int32Array = new Int32Array(PREFETCHED_MAX);
+
+  /** Exchanges two of them. */
+  swap(left: number, right: number): void {
+    if (left === right) return;
+    const { places, slots } = this;
+    const place = places[left] as number;
+    const slot = slots[left] as number;
+    places[left] = places[right] as number;
+    slots[left] = slots[right] as number;
+    places[right] = place;
+    slots[right] = slot;
+  }
 }
 
 /** The candidates `[from, to)` of a wave, which read the same files as of the same time. */
