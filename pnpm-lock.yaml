@@ -7,8 +7,8 @@ settings:
 catalogs:
   default:
     '@aws-sdk/client-dynamodb':
-      specifier: 3.1200.0
-      version: 3.1200.0
+      specifier: 3.1204.0
+      version: 3.1204.0
     '@aws-sdk/client-s3':
       specifier: 3.1204.0
       version: 3.1204.0
@@ -373,7 +373,7 @@ importers:
     dependencies:
       '@aws-sdk/client-dynamodb':
         specifier: 'catalog:'
-        version: 3.1200.0
+        version: 3.1204.0
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
         version: 3.1204.0
@@ -554,8 +554,8 @@ packages:
     resolution: {integrity: sha512-7wFeGP5RNSD/GUNU8bRSppjz+RZ7MNLherIveMqWFmkIG/5+5VszP5L6MOAD7P78YGLSzkRzik5VaT5DU9gNlA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/client-dynamodb@3.1200.0':
-    resolution: {integrity: sha512-5fyYLu1VXcKPyCaDvfKH9IqvPUPe0NIIFzD6NpHazAAGHTDdon7NaLTa6ANkYJWMrWeVX18kccY3F6tK1EwKfg==}
+  '@aws-sdk/client-dynamodb@3.1204.0':
+    resolution: {integrity: sha512-JtDNJ/K9vW3QLYhE7xU0ez0lfm+G3OTxxzxAoIjVa2yleoq4d+MAPtl41EnbTER4UAWUozfV4J6LwlLBA0vb2Q==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/client-s3@3.1204.0':
@@ -598,16 +598,16 @@ packages:
     resolution: {integrity: sha512-PXj4CVvhoCBq/V2CKyB424XQG9Zr4xJ+/SKQpPZbxUHTNoha6BxfZQAuYwH4Vhxp49ZsvQjOvVUpRq7H47s/3A==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/dynamodb-codec@3.973.70':
-    resolution: {integrity: sha512-Jkf66sXs1QTtRXlx/IQszb2h51jIJnIZWES0szNtOP5HDef36lo+l/gyvckRTFymyl/MPop0t8y1H1qLi0w1gg==}
+  '@aws-sdk/dynamodb-codec@3.973.72':
+    resolution: {integrity: sha512-qMwEgV8a7JNDOU15V0hf6Q2UiCxQ0am+HCXmP7xSEJoXFHE3uDTGZwJmUro91+rUtGM9RAosK/IVNi3ihW9vRA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/endpoint-cache@3.972.11':
-    resolution: {integrity: sha512-8q1ICxcDjHId3bBryuu/j+1L9y5/3uQnwzLDt5j2ElcjZSoWmFtymdJy7OjLrluSMe0Z4mq5bcH4fxBXvlEHfw==}
+  '@aws-sdk/endpoint-cache@3.972.12':
+    resolution: {integrity: sha512-bfiKQQLWi1f3TOwkVxrL9gqu/TwtWTqs7IfHlcq6zwwtxyMYdaMzMntKURY3CG2dRG+IBVctEa54NEK9L7WMWQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/middleware-endpoint-discovery@3.972.44':
-    resolution: {integrity: sha512-6rw7NnXFi9tbAGwXkzbF/ujYzCgvsm1Gyj280zI7sKgMkrFPO2KcAetIkc98kKDKUeDYKFjChpohuWR88QPPxQ==}
+  '@aws-sdk/middleware-endpoint-discovery@3.972.46':
+    resolution: {integrity: sha512-dhPOcBlzTb5EAjDw1qixlSy/VxjrxsLUq5OBpbLTvji3WJ06O2IqUGzNk8w9VgzhaHGSvqYbmQ1/ltJWkAvJbg==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/middleware-sdk-s3@3.972.105':
@@ -2799,12 +2799,12 @@ snapshots:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/client-dynamodb@3.1200.0':
+  '@aws-sdk/client-dynamodb@3.1204.0':
     dependencies:
       '@aws-sdk/core': 3.982.7
       '@aws-sdk/credential-provider-node': 3.973.8
-      '@aws-sdk/dynamodb-codec': 3.973.70
-      '@aws-sdk/middleware-endpoint-discovery': 3.972.44
+      '@aws-sdk/dynamodb-codec': 3.973.72
+      '@aws-sdk/middleware-endpoint-discovery': 3.972.46
       '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/fetch-http-handler': 5.9.0
@@ -2922,21 +2922,21 @@ snapshots:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/dynamodb-codec@3.973.70':
+  '@aws-sdk/dynamodb-codec@3.973.72':
     dependencies:
       '@aws-sdk/core': 3.982.7
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/endpoint-cache@3.972.11':
+  '@aws-sdk/endpoint-cache@3.972.12':
     dependencies:
       mnemonist: 0.38.3
       tslib: 2.9.1
 
-  '@aws-sdk/middleware-endpoint-discovery@3.972.44':
+  '@aws-sdk/middleware-endpoint-discovery@3.972.46':
     dependencies:
-      '@aws-sdk/endpoint-cache': 3.972.11
+      '@aws-sdk/endpoint-cache': 3.972.12
       '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
