@@ -10,9 +10,9 @@
 import { writeColumn, writtenLeast, writtenMost } from './column';
 import { hashKeys } from './hashes';
 import { sharedLength, writeKeys, writeVarint } from './keys';
-import { DELETE, KEY_BYTES_MAX, Lane, MERGE } from './lane';
 import { compress } from './lz4';
 import { copyOver, reserve, roomOf } from './memory';
+import { DELETE, KEY_BYTES_MAX, MERGE, Row } from './row';
 
 /** What each row counts besides its bytes. */
 const ROW_OVERHEAD_BYTES: usize = 12;
@@ -99,29 +99,29 @@ export function isLarge(valueBytes: usize): bool {
   return valueBytes > blockBytesMax;
 }
 
-/** Appends the row that a lane stands on, which fits, as of `[timestamp, end)`. */
-export function appendRow(builder: Builder, lane: Lane, timestamp: i64, end: i64, isNewKey: bool): void {
-  const row = builder.rows;
-  const keyLength = lane.keyLength;
-  const valueLength = lane.valueLength;
+/** Appends a row, which fits, as of `[timestamp, end)`. */
+export function appendRow(builder: Builder, row: Row, timestamp: i64, end: i64, isNewKey: bool): void {
+  const index = builder.rows;
+  const keyLength = row.keyLength;
+  const valueLength = row.valueLength;
   const key = builder.keys + builder.keyBytes;
-  copyOver(lane.key, key, key + keyLength);
+  copyOver(row.key, key, key + keyLength);
   const value = isLarge(valueLength) ? roomForLarge(valueLength) : builder.values + builder.valueBytes;
-  copyOver(lane.value, value, value + valueLength);
+  copyOver(row.value, value, value + valueLength);
   builder.keyBytes += keyLength;
   builder.valueBytes += valueLength;
-  store<i64>(builder.timestamps + 8 * row, timestamp);
-  store<i64>(builder.ends + 8 * row, end);
-  store<i64>(builder.kinds + 8 * row, lane.kind);
-  store<i64>(builder.valueLengths + 8 * row, valueLength);
+  store<i64>(builder.timestamps + 8 * index, timestamp);
+  store<i64>(builder.ends + 8 * index, end);
+  store<i64>(builder.kinds + 8 * index, row.kind);
+  store<i64>(builder.valueLengths + 8 * index, valueLength);
   if (isNewKey) {
     store<u64>(builder.halves + 8 * builder.hashes, ((<u64>keyLength) << 32) | key);
     builder.hashes += 1;
   }
-  if (lane.kind == DELETE) builder.deletes += 1;
-  else if (lane.kind == MERGE) builder.merges += 1;
-  builder.rows = row + 1;
-  store<u32>(builder.offsets + 4 * (row + 1), <u32>builder.keyBytes);
+  if (row.kind == DELETE) builder.deletes += 1;
+  else if (row.kind == MERGE) builder.merges += 1;
+  builder.rows = index + 1;
+  store<u32>(builder.offsets + 4 * (index + 1), <u32>builder.keyBytes);
 }
 
 /** Encodes the rows, at least one, tells of them in {@link facts}, and begins the next block. */

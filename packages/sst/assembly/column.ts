@@ -32,6 +32,17 @@ export function numberAt(column: Column, row: usize): i64 {
   return column.base + <i64>(word & column.mask);
 }
 
+/** Writes the numbers of `count` rows from `first` on to `to`, `step` bytes apart. */
+export function unpackColumn<T>(column: Column, first: usize, count: usize, to: usize, step: usize): void {
+  const width = column.width;
+  const base = column.base;
+  const mask = column.mask;
+  const end = to + count * step;
+  let from = column.at + first * width;
+  if (width == DOUBLE) for (; to < end; to += step, from += DOUBLE) store<T>(to, <T>(<i64>load<f64>(from)));
+  else for (; to < end; to += step, from += width) store<T>(to, <T>(base + <i64>(load<u64>(from) & mask)));
+}
+
 /** Returns the sum of the numbers of the first `count` rows. */
 export function sumOf(column: Column, count: usize): u64 {
   if (column.width == 0) return <u64>column.base * count;

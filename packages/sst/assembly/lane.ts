@@ -1,52 +1,51 @@
 /**
- * A lane: one input of a merge, row by row out of one decompressed block after the other.
+ * A lane: one input of a merge, bundle by bundle out of one decompressed block after the other.
  *
- *     block    [rows][timestamps][ends][kinds][value lengths][keys][values]      read in place, from the first row to the last
- *     key      [shared | of the bundle | suffix]                                 the one thing that is put together
+ *     block    [rows][timestamps][ends][kinds][value lengths][keys][values]      read from the first row to the last
+ *     bundle   [ row | row | … ]                                                 unpacked, column by column; values stay where they are
+ *     keys     [ shared, of the bundle, suffix | … ]                             put together for these rows
  *
  * Invariants:
  * - A block that was entered has all the bytes that its columns say; what their rows say of each other is the merge's to check.
+ * - Rows and their keys stay until the lane moves on to another bundle.
  */
-import { Column, numberAt, openColumn, sumOf } from './column';
-import { BUNDLE_ROWS, compareKeys } from './keys';
+import { Column, numberAt, openColumn, sumOf, unpackColumn } from './column';
+import { BUNDLE_ROWS, compareKeys, windowOf } from './keys';
 import { copyOver, reserve, roomOf } from './memory';
+import { KEY_BYTES_MAX, MERGE, NUMBER_MAX, Row } from './row';
 
-export const KEY_BYTES_MAX: usize = 65535;
 const VALUE_BYTES_MAX: i64 = 64 << 20;
-export const NUMBER_MAX: i64 = (1 << 53) - 1;
-export const DELETE: i64 = 1;
-export const MERGE: i64 = 2;
+const ROW_BYTES: usize = offsetof<Row>();
 
-/** One input; its fields are those of the row that it stands on. */
+/** One input. */
 @unmanaged
 export class Lane {
-  /** The key in memory of its own; the value in the block. */
-  key: usize;
-  keyLength: usize;
-  value: usize;
-  valueLength: usize;
-  timestamp: i64;
-  end: i64;
-  kind: i64;
-  /** The bytes of the key behind those that all lanes have in common, as a number. */
-  window: u64;
-  /** How many leading bytes all keys of the block have in common, at least. */
-  shared: usize;
-  /** All rows of the block have one end and one kind, as most blocks do. */
-  isPlain: bool;
+  /** The row that it stands on, and the last one of its bundle that is wanted. */
+  row: Row;
+  last: Row;
+  number: i32;
   /** There is nothing more to come. */
   isEnded: bool;
+  /** How many leading bytes all keys of the block have in common, at least. */
+  shared: usize;
+  /** Where the windows of its rows begin. */
+  stem: usize;
   /** The block, and how much room there is for one. */
   block: usize;
   room: usize;
-  /** The row, and where the last one ends that is wanted. */
-  row: usize;
-  rowEnd: usize;
-  /** How long the part of the key is that rows of the bundle share, and where the next bytes of keys are. */
-  prefix: usize;
+  /** The rows of the bundle, their keys, and how much room there is for those. */
+  bundle: usize;
   keys: usize;
-  /** Where the value of the next row begins. */
-  values: usize;
+  keyRoom: usize;
+  /** The first row of the next bundle, and where the last one ends that is wanted. */
+  next: usize;
+  rowEnd: usize;
+  /** Where the bytes of the next bundle's keys are, and its values. */
+  nextKeys: usize;
+  nextValues: usize;
+  /** Where those of the first one are. */
+  firstKeys: usize;
+  firstValues: usize;
   timestamps: Column;
   ends: Column;
   kinds: Column;
@@ -56,10 +55,12 @@ export class Lane {
 }
 
 /** Returns a lane without rows. */
-export function newLane(): Lane {
+export function newLane(number: i32): Lane {
   const lane = changetype<Lane>(reserve(offsetof<Lane>()));
-  lane.key = reserve(KEY_BYTES_MAX);
+  lane.number = number;
+  lane.bundle = reserve(BUNDLE_ROWS * ROW_BYTES);
   lane.room = 0;
+  lane.keyRoom = 0;
   lane.isEnded = false;
   lane.timestamps = newColumn();
   lane.ends = newColumn();
@@ -121,23 +122,60 @@ export function openBlock(lane: Lane, length: usize, timestamp: i64): usize {
   const keyBytes = bytes;
   bytes += sumOf(lane.valueLengths, rows);
   if (shared + keyMax > KEY_BYTES_MAX || bytes != <u64>(end - at)) return 0;
-  copyOver(at, lane.key, lane.key + shared);
+  const keyRoom = roomOf(min(rows, BUNDLE_ROWS) * (shared + keyMax));
+  if (keyRoom > lane.keyRoom) {
+    lane.keyRoom = keyRoom;
+    lane.keys = reserve(keyRoom);
+  }
+  copyOver(at, lane.keys, lane.keys + shared);
   lane.shared = shared;
-  lane.isPlain = lane.ends.width == 0 && lane.kinds.width == 0;
-  lane.keys = at + shared;
-  lane.values = at + <usize>keyBytes;
+  lane.stem = shared;
+  lane.firstKeys = at + shared;
+  lane.firstValues = at + <usize>keyBytes;
   lane.rowEnd = rows;
-  lane.row = 0;
-  showRow(lane);
+  rewind(lane);
   return rows;
 }
 
-/** Moves on to the next row that is wanted of the block. Returns false if there is none. */
-export function nextRow(lane: Lane): bool {
-  lane.row += 1;
-  if (lane.row >= lane.rowEnd) return false;
-  inline.always(showRow(lane));
+/** Moves on to the next row that is wanted of the bundle. Returns false if there is none. */
+export function nextInBundle(lane: Lane): bool {
+  if (lane.row == lane.last) return false;
+  lane.row = changetype<Row>(changetype<usize>(lane.row) + ROW_BYTES);
   return true;
+}
+
+/** Moves on to the first row of the next bundle. Returns false if nothing more is wanted of the block. */
+export function nextBundle(lane: Lane): bool {
+  const first = lane.next;
+  if (first >= lane.rowEnd) return false;
+  const count = min(BUNDLE_ROWS, lane.rowEnd - first);
+  const rows = lane.bundle;
+  unpackField<i64>(lane.timestamps, first, count, rows + offsetof<Row>('timestamp'));
+  unpackField<i64>(lane.ends, first, count, rows + offsetof<Row>('end'));
+  unpackField<i64>(lane.kinds, first, count, rows + offsetof<Row>('kind'));
+  unpackField<usize>(lane.valueLengths, first, count, rows + offsetof<Row>('valueLength'));
+  unpackColumn<usize>(lane.suffixLengths, first, count, rows + offsetof<Row>('keyLength'), ROW_BYTES);
+  placeBytes(lane, <usize>numberAt(lane.bundleLengths, first / BUNDLE_ROWS), rows + count * ROW_BYTES);
+  lane.next = first + count;
+  lane.row = changetype<Row>(rows);
+  lane.last = changetype<Row>(rows + (count - 1) * ROW_BYTES);
+  takeWindows(lane, lane.stem);
+  return true;
+}
+
+/** Gives the rows that are left of the bundle, and those of the next ones, their windows from `stem` on. */
+export function takeWindows(lane: Lane, stem: usize): void {
+  lane.stem = stem;
+  for (
+    let at = changetype<usize>(lane.row), last = changetype<usize>(lane.last);
+    at <= last;
+    at += ROW_BYTES
+  ) {
+    const row = changetype<Row>(at);
+    const key = row.key;
+    const length = row.keyLength;
+    row.window = inline.always(windowOf(key, length, stem));
+  }
 }
 
 /** Leaves out the rows whose keys are below `lower`, and those from `upper` on; a bound of 2^32 - 1 bytes is none. Returns how many are left. */
@@ -151,48 +189,61 @@ export function clipRows(
   const none: usize = 0xffffffff;
   if (upperLength != none) {
     // The end shows only on the way: a second pass begins anew.
-    const rows = lane.rowEnd;
-    const keys = lane.keys - lane.prefix + lane.shared - (lane.keyLength - lane.prefix);
-    const values = lane.values - lane.valueLength;
-    while (lane.row < rows && compareKeys(lane.key, lane.keyLength, upper, upperLength, 0) < 0) nextRow(lane);
-    lane.rowEnd = lane.row;
-    lane.keys = keys;
-    lane.values = values;
-    lane.row = 0;
-    if (lane.rowEnd == 0) return 0;
-    showRow(lane);
+    lane.rowEnd = passBelow(lane, upper, upperLength);
+    rewind(lane);
   }
-  while (lowerLength != none && compareKeys(lane.key, lane.keyLength, lower, lowerLength, 0) < 0)
-    if (!nextRow(lane)) return 0;
-  return lane.rowEnd - lane.row;
+  return lane.rowEnd - (lowerLength == none ? 0 : passBelow(lane, lower, lowerLength));
 }
 
-function showRow(lane: Lane): void {
-  const row = lane.row;
-  const suffix = <usize>numberAt(lane.suffixLengths, row);
-  const key = lane.key;
-  const isFirst = row % BUNDLE_ROWS == 0;
-  if (isFirst) {
-    const bundle = <usize>numberAt(lane.bundleLengths, row / BUNDLE_ROWS);
-    const shared = lane.shared;
-    lane.prefix = shared + bundle;
-    copyOver(lane.keys, key + shared, key + lane.prefix);
-    lane.keys += bundle;
+/** Moves from the first row to the first one whose key is not below a bound. Returns how many it has passed. */
+function passBelow(lane: Lane, bound: usize, length: usize): usize {
+  let rows: usize = 0;
+  for (; rows < lane.rowEnd && compareKeys(lane.row.key, lane.row.keyLength, bound, length, 0) < 0; rows += 1)
+    if (!nextInBundle(lane)) nextBundle(lane);
+  return rows;
+}
+
+function rewind(lane: Lane): void {
+  lane.next = 0;
+  lane.nextKeys = lane.firstKeys;
+  lane.nextValues = lane.firstValues;
+  nextBundle(lane);
+}
+
+/** Most columns have one number throughout, which the bundle before has left there. */
+function unpackField<T>(column: Column, first: usize, count: usize, to: usize): void {
+  if (first == 0 || column.width != 0) unpackColumn<T>(column, first, count, to, ROW_BYTES);
+}
+
+/** Tells the rows up to `end`, which have the lengths of their suffixes, of their keys and values. The keys have `more` in common than those of the block. */
+function placeBytes(lane: Lane, more: usize, end: usize): void {
+  const first = lane.keys;
+  const prefix = lane.shared + more;
+  copyOver(lane.nextKeys, first + lane.shared, first + prefix);
+  const front = v128.load(first);
+  let from = lane.nextKeys + more;
+  let value = lane.nextValues;
+  let key = first;
+  let keyLength: usize = 0;
+  for (let at = lane.bundle; at < end; at += ROW_BYTES) {
+    const row = changetype<Row>(at);
+    const suffix = row.keyLength;
+    // An empty suffix repeats the key before, except where a bundle begins.
+    if (suffix > 0 || keyLength == 0) {
+      key += keyLength;
+      keyLength = prefix + suffix;
+      if (prefix <= 16) v128.store(key, front);
+      else copyOver(first, key, key + prefix);
+      copyOver(from, key + prefix, key + keyLength);
+      from += suffix;
+    }
+    row.key = key;
+    row.keyLength = keyLength;
+    row.value = value;
+    value += row.valueLength;
   }
-  // An empty suffix repeats the key before, except where a bundle begins.
-  if (suffix > 0 || isFirst) {
-    lane.keyLength = lane.prefix + suffix;
-    copyOver(lane.keys, key + lane.prefix, key + lane.keyLength);
-    lane.keys += suffix;
-  }
-  lane.timestamp = numberAt(lane.timestamps, row);
-  if (row == 0 || !lane.isPlain) {
-    lane.end = numberAt(lane.ends, row);
-    lane.kind = numberAt(lane.kinds, row);
-  }
-  lane.valueLength = <usize>numberAt(lane.valueLengths, row);
-  lane.value = lane.values;
-  lane.values += lane.valueLength;
+  lane.nextKeys = from;
+  lane.nextValues = value;
 }
 
 /** Returns the varint at `from`; {@link varintEnd} is where it ends, or 0 if it is damaged, above 2^28, or not in its shortest form. */

@@ -11,23 +11,14 @@
  */
 import { appendRow, beginBlocks, encodeBlock, isFullFor, isLarge } from './block';
 import { compareKeys, windowOf } from './keys';
-import {
-  clipRows,
-  DELETE,
-  KEY_BYTES_MAX,
-  Lane,
-  MERGE,
-  NUMBER_MAX,
-  newLane,
-  nextRow,
-  openBlock,
-  roomFor,
-} from './lane';
+import { clipRows, Lane, nextBundle, nextInBundle, openBlock, roomFor, takeWindows } from './lane';
 import { decompress } from './lz4';
 import { commonLength, copyOver, releaseAll, reserve, roomOf } from './memory';
 import { deletedAt, locate } from './range-deletes';
 import { integerOf, isListed, isReadable, keepsAll, staysNewest } from './retention';
+import { DELETE, KEY_BYTES_MAX, MERGE, NUMBER_MAX, Row } from './row';
 import { endsBefore, Stream, streamAt, streamOfEnd, unfinishedStream } from './streams';
+import { beginTree, laneAt, play, playAll } from './tree';
 
 /** What `run` returns: see `src/merge/block-merge.ts`. */
 const END: i32 = 0;
@@ -43,14 +34,15 @@ const HISTORY: i32 = 2;
 
 const FAILED: usize = 0xffffffff;
 
-let lanes: usize = 0;
 let laneCount: i32 = 0;
-/** By node: the lane that lost there; node 0 has the winner. */
-let tree: usize = 0;
+/** The winner. */
+let least: Lane = changetype<Lane>(0);
 let isBuilt: bool = false;
 /** The bytes that all keys in sight have in common. */
 let stem: usize = 0;
+/** The key of the row that was passed last: in the bundle of its lane, or where it is kept once the lane has left that. */
 let lastKey: usize = 0;
+let keptKey: usize = 0;
 let lastKeyLength: usize = 0;
 let lastWindow: u64 = 0;
 let lastTimestamp: i64 = 0;
@@ -71,10 +63,8 @@ export let stoppedStream: i32 = 0;
 export function begin(count: i32, blockBytes: usize, packs: bool, target: i32, raisedTo: f64): void {
   releaseAll();
   laneCount = count;
-  lanes = reserve(4 * count);
-  tree = reserve(4 * count);
-  for (let lane = 0; lane < count; lane += 1) store<u32>(lanes + 4 * lane, <u32>changetype<usize>(newLane()));
-  lastKey = reserve(KEY_BYTES_MAX);
+  beginTree(count);
+  keptKey = reserve(KEY_BYTES_MAX);
   keys = 0;
   stoppedStream = 0;
   isBuilt = false;
@@ -131,17 +121,17 @@ export let rowsLeft: usize = 0;
 
 /** Returns where the key is that a lane stands on. */
 export function keyAt(lane: i32): usize {
-  return laneAt(lane).key;
+  return laneAt(lane).row.key;
 }
 
 /** Returns how long that key is. */
 export function keyLengthAt(lane: i32): usize {
-  return laneAt(lane).keyLength;
+  return laneAt(lane).row.keyLength;
 }
 
 /** Returns the timestamp of the row that a lane stands on. */
 export function timestampAt(lane: i32): f64 {
-  return <f64>laneAt(lane).timestamp;
+  return <f64>laneAt(lane).row.timestamp;
 }
 
 /** Tells that nothing more comes on a lane. */
@@ -152,74 +142,79 @@ export function finishLane(lane: i32): void {
 
 /** Returns the lane that `run` returned for. */
 export function winner(): i32 {
-  return load<i32>(tree);
+  return least.number;
 }
 
 /** Merges until something has to be done outside. */
 export function run(): i32 {
   if (!isBuilt) build();
   const main = streamAt(0);
+  let lane = least;
   while (true) {
-    const lane = laneAt(winner());
     if (isPassed) {
       isPassed = false;
-      if (!nextRow(lane)) return NEEDS;
-      lane.window = windowOf(lane.key, lane.keyLength, stem);
-      play(winner());
-      continue;
+      if (!nextInBundle(lane) && !leaveBundle(lane)) return NEEDS;
+      least = lane = play(lane);
     }
     if (lane.isEnded) {
       const unfinished = unfinishedStream();
       return unfinished < 0 ? END : stopFor(streamAt(unfinished));
     }
-    let isNewKey = keys == 0 || lane.window > lastWindow;
+    const row = lane.row;
+    let isNewKey = row.window > lastWindow || keys == 0;
     if (!isNewKey) {
-      const order =
-        lane.window < lastWindow ? -1 : compareKeys(lane.key, lane.keyLength, lastKey, lastKeyLength, stem);
-      if (order < 0 || (order == 0 && lane.timestamp >= lastTimestamp)) return DAMAGED;
+      const order = compareKeys(row.key, row.keyLength, lastKey, lastKeyLength, stem);
+      if (order < 0 || (order == 0 && row.timestamp >= lastTimestamp)) return DAMAGED;
       isNewKey = order != 0;
     }
-    if (lane.kind == MERGE && !(into == DELTA && keepsAll())) return DAMAGED;
-    if (isNewKey) locate(lane);
+    if (row.kind == MERGE && !(into == DELTA && keepsAll())) return DAMAGED;
+    if (isNewKey) locate(row);
     const end =
-      into == HISTORY ? lane.end : min(isNewKey ? NUMBER_MAX : lastTimestamp, deletedAt(lane.timestamp));
-    if (!isNeeded(lane, isNewKey, end)) {
-      pass(lane, isNewKey);
+      into == HISTORY ? row.end : min(isNewKey ? NUMBER_MAX : lastTimestamp, deletedAt(row.timestamp));
+    if (!isNeeded(row, isNewKey, end)) {
+      pass(row, isNewKey);
       continue;
     }
     const hasEnded = into == HISTORY || (into == BASE && (!isNewKey || end != NUMBER_MAX));
     const stream = hasEnded ? streamOfEnd(end) : main;
     const isFirst = isNewKey || stream.key != keys;
-    if ((isFirst && endsBefore(stream, lane)) || isFullFor(stream.builder, lane.keyLength + lane.valueLength))
+    if ((isFirst && endsBefore(stream, row)) || isFullFor(stream.builder, row.keyLength + row.valueLength))
       return stopFor(stream);
-    const timestamp = hasEnded ? lane.timestamp : max(lane.timestamp, timestampMin);
-    appendRow(stream.builder, lane, timestamp, hasEnded ? end : lane.end, isFirst);
-    pass(lane, isNewKey);
+    const timestamp = hasEnded ? row.timestamp : max(row.timestamp, timestampMin);
+    appendRow(stream.builder, row, timestamp, hasEnded ? end : row.end, isFirst);
+    pass(row, isNewKey);
     stream.key = keys;
-    if (isLarge(lane.valueLength)) return stopFor(stream);
+    if (isLarge(row.valueLength)) return stopFor(stream);
   }
 }
 
-/** Tells whether the row of a lane stays, which is visible until `end`. */
-function isNeeded(lane: Lane, isNewKey: bool, end: i64): bool {
+/** Tells whether a row stays, which is visible until `end`. */
+function isNeeded(row: Row, isNewKey: bool, end: i64): bool {
   if (isNewKey && into == DELTA) return true;
-  if (lane.kind == DELETE) return into != BASE && isReadable(lane.timestamp, end);
-  if (end == NUMBER_MAX && into == BASE && staysNewest(lane.timestamp)) return true;
-  return isListed(isNewKey ? 0 : puts) || isReadable(lane.timestamp, end);
+  if (row.kind == DELETE) return into != BASE && isReadable(row.timestamp, end);
+  if (end == NUMBER_MAX && into == BASE && staysNewest(row.timestamp)) return true;
+  return isListed(isNewKey ? 0 : puts) || isReadable(row.timestamp, end);
 }
 
-/** Is done with the row of a lane. */
-function pass(lane: Lane, isNewKey: bool): void {
+/** Is done with the row of the winner. */
+function pass(row: Row, isNewKey: bool): void {
   if (isNewKey) {
-    copyOver(lane.key, lastKey, lastKey + lane.keyLength);
-    lastKeyLength = lane.keyLength;
-    lastWindow = lane.window;
     keys += 1;
     puts = 0;
   }
-  puts += <i64>(lane.kind != DELETE);
-  lastTimestamp = lane.timestamp;
+  puts += <i64>(row.kind != DELETE);
+  lastKey = row.key;
+  lastKeyLength = row.keyLength;
+  lastWindow = row.window;
+  lastTimestamp = row.timestamp;
   isPassed = true;
+}
+
+/** Moves on to the next bundle of the lane that has the last key, which is kept. Returns false if its block has none. */
+function leaveBundle(lane: Lane): bool {
+  copyOver(lastKey, keptKey, keptKey + lastKeyLength);
+  lastKey = keptKey;
+  return nextBundle(lane);
 }
 
 /** Ends the block of a stream or, once that is done, its file. */
@@ -239,61 +234,15 @@ function build(): void {
     const lane = laneAt(index);
     if (lane.isEnded) continue;
     stem = min(stem, lane.shared);
-    if (model != 0) stem = commonLength(model, lane.key, stem);
-    model = lane.key;
+    if (model != 0) stem = commonLength(model, lane.row.key, stem);
+    model = lane.row.key;
   }
   if (model == 0) stem = 0;
   if (hasLast) lastWindow = windowOf(lastKey, lastKeyLength, stem);
   for (let index = 0; index < laneCount; index += 1) {
     const lane = laneAt(index);
-    lane.window = lane.isEnded ? u64.MAX_VALUE : windowOf(lane.key, lane.keyLength, stem);
-    store<i32>(tree + 4 * index, -1);
+    if (!lane.isEnded && lane.stem != stem) takeWindows(lane, stem);
   }
-  for (let index = 0; index < laneCount; index += 1) {
-    let best = index;
-    let node = (laneCount + index) >> 1;
-    // The first to arrive at a node waits there for the other side.
-    while (node > 0) {
-      const keeper = load<i32>(tree + 4 * node);
-      if (keeper == -1) break;
-      if (isBefore(keeper, best)) {
-        store<i32>(tree + 4 * node, best);
-        best = keeper;
-      }
-      node >>= 1;
-    }
-    store<i32>(tree + 4 * node, best);
-  }
+  least = playAll();
   isBuilt = true;
-}
-
-/** Plays the path of a lane that moved. Who wins cannot be foreseen, so that is calculated: a branch would be mistaken every other time. */
-function play(index: i32): void {
-  let best = index;
-  let window = laneAt(index).window;
-  for (let node = (laneCount + index) >> 1; node > 0; node >>= 1) {
-    const keeper = load<i32>(tree + 4 * node);
-    const other = laneAt(keeper).window;
-    const wins = other == window ? isBefore(keeper, best) : other < window;
-    const change = (keeper ^ best) & -(<i32>wins);
-    store<i32>(tree + 4 * node, keeper ^ change);
-    best ^= change;
-    window = min(window, other);
-  }
-  store<i32>(tree, best);
-}
-
-/** Orders the rows of two lanes: key ascending, timestamp descending, then the earlier lane. */
-function isBefore(left: i32, right: i32): bool {
-  const a = laneAt(left);
-  const b = laneAt(right);
-  if (a.window != b.window) return a.window < b.window;
-  if (a.isEnded || b.isEnded) return a.isEnded ? b.isEnded && left < right : true;
-  const order = compareKeys(a.key, a.keyLength, b.key, b.keyLength, stem);
-  if (order != 0) return order < 0;
-  return a.timestamp != b.timestamp ? a.timestamp > b.timestamp : left < right;
-}
-
-function laneAt(index: i32): Lane {
-  return changetype<Lane>(<usize>load<u32>(lanes + 4 * index));
 }

@@ -5,7 +5,7 @@
  * - A row that is newer than all that cover its key costs one comparison.
  */
 import { compareKeys } from './keys';
-import { Lane, NUMBER_MAX } from './lane';
+import { NUMBER_MAX, Row } from './row';
 
 let timestamps: usize = 0;
 let nodeStarts: usize = 0;
@@ -29,13 +29,13 @@ export function beginRangeDeletes(at: usize, timestampCount: usize, boundCount: 
   newest = i64.MIN_VALUE;
 }
 
-/** Moves on to the key of a lane. */
-export function locate(lane: Lane): void {
+/** Moves on to the key of a row. */
+export function locate(row: Row): void {
   const before = passed;
   for (; passed < bounds; passed += 1) {
     const start = load<usize>(boundStarts + 4 * passed);
     const length = load<usize>(boundStarts + 4 * passed, 4) - start;
-    if (compareKeys(lane.key, lane.keyLength, boundBytes + start, length, 0) < 0) break;
+    if (compareKeys(row.key, row.keyLength, boundBytes + start, length, 0) < 0) break;
   }
   if (passed == before) return;
   leaf = passed == bounds ? 0 : bounds + passed - 2;

@@ -4,8 +4,9 @@
  *     time      ·····pin·········pin·····horizon━━━━━━━━━▶
  *     versions    [kept)[gone)[ kept )[   kept   )[ kept
  */
-import { NUMBER_MAX } from './lane';
+
 import { reserve } from './memory';
+import { NUMBER_MAX } from './row';
 
 let horizon: i64 = 0;
 let newestHorizon: i64 = 0;

@@ -9,8 +9,8 @@
  */
 import { appendRow, Builder, beginBlocks, encodeBlock, isFullFor, newBuilder } from './block';
 import { compareKeys } from './keys';
-import { KEY_BYTES_MAX, Lane, MERGE, NUMBER_MAX } from './lane';
 import { releaseAll, reserve } from './memory';
+import { KEY_BYTES_MAX, MERGE, NUMBER_MAX, Row } from './row';
 
 /** So many rows are fetched side by side before they are copied. */
 const FETCHED_ROWS: i32 = 32;
@@ -31,7 +31,7 @@ export function beginSlices(slices: usize, bytes: usize, blockBytes: usize, pack
   releaseAll();
   beginBlocks(blockBytes, packs);
   gathered = changetype<usize>(newBuilder());
-  shown = reserve(offsetof<Lane>());
+  shown = reserve(offsetof<Row>());
   count = slices;
   length = bytes;
   keyStarts = reserve(17 * slices + bytes);
@@ -45,7 +45,7 @@ export function encodeSlices(from: i32, to: i32): i32 {
   const order = valueEnds + 4 * count;
   const kinds = order + 4 * count;
   const bytes = kinds + count;
-  const lane = changetype<Lane>(shown);
+  const last = changetype<Row>(shown);
   const builder = changetype<Builder>(gathered);
   let row = from;
   for (; row < to; row += 1) {
@@ -59,14 +59,14 @@ export function encodeSlices(from: i32, to: i32): i32 {
     if (keyStart > keyEnd || keyEnd > valueEnd || valueEnd > length) return ~row;
     if (keyEnd - keyStart > KEY_BYTES_MAX || kind > MERGE) return ~row;
     if (isFullFor(builder, valueEnd - keyStart)) break;
-    if (row > 0 && compareKeys(bytes + keyStart, keyEnd - keyStart, lane.key, lane.keyLength, 0) <= 0)
+    if (row > 0 && compareKeys(bytes + keyStart, keyEnd - keyStart, last.key, last.keyLength, 0) <= 0)
       return ~row;
-    lane.key = bytes + keyStart;
-    lane.keyLength = keyEnd - keyStart;
-    lane.value = bytes + keyEnd;
-    lane.valueLength = valueEnd - keyEnd;
-    lane.kind = kind;
-    appendRow(builder, lane, 0, NUMBER_MAX, true);
+    last.key = bytes + keyStart;
+    last.keyLength = keyEnd - keyStart;
+    last.value = bytes + keyEnd;
+    last.valueLength = valueEnd - keyEnd;
+    last.kind = kind;
+    appendRow(builder, last, 0, NUMBER_MAX, true);
   }
   encodeBlock(builder);
   return row;

@@ -9,8 +9,8 @@
  */
 import { Builder, newBuilder } from './block';
 import { compareKeys } from './keys';
-import { KEY_BYTES_MAX, Lane } from './lane';
 import { reserve } from './memory';
+import { KEY_BYTES_MAX, Row } from './row';
 
 /** One of them. */
 @unmanaged
@@ -62,10 +62,10 @@ export function unfinishedStream(): i32 {
   return -1;
 }
 
-/** Tells whether the file of a stream ends before the key of a lane, which it does not have. */
-export function endsBefore(stream: Stream, lane: Lane): bool {
+/** Tells whether the file of a stream ends before the key of a row, which it does not have. */
+export function endsBefore(stream: Stream, row: Row): bool {
   if (stream.isEnding) return true;
-  return hasFence && stream.number == 0 && compareKeys(lane.key, lane.keyLength, fence, fenceLength, 0) >= 0;
+  return hasFence && stream.number == 0 && compareKeys(row.key, row.keyLength, fence, fenceLength, 0) >= 0;
 }
 
 /** Has the file of a stream end with the key in progress. */

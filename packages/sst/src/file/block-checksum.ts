@@ -6,10 +6,10 @@
 import { checksum } from '@clortho/base';
 import { scratchOf } from '../assembly/scratch.ts';
 
-/** `assembly/crc.ts` writes to 1,200 bytes before a piece. */
-const PIECE_START = 2048;
+/** `assembly/crc.ts` writes to 300 bytes before a piece. */
+const PIECE_START = 512;
 /** A shorter piece is not worth its copy; a longer one would not stay in the cache of the processor. */
-const PIECE_BYTES_MIN = 4096;
+const PIECE_BYTES_MIN = 2048;
 const PIECE_BYTES_MAX = 128 * 1024;
 const REST_SEED = 0xffff_ffff;
 

@@ -6,7 +6,8 @@
  * - Bytes are walked by {@link isPlainMsgpack} before they are decoded.
  */
 import { isBytes } from '@clortho/base';
-import { Packr } from 'msgpackr';
+// Without its addon, which every thread that merges would load for a few names.
+import { Packr } from 'msgpackr/pack';
 import { COLLECTORS_MAX } from '../limits.ts';
 import { corruptSection, type Section } from '../section.ts';
 import type { SstSummary } from '../summary.ts';

@@ -127,6 +127,7 @@ export class BlockMerge {
       upperAt ?? 0,
       upper?.length ?? UNBOUNDED,
     );
+    this.#workshop.look();
     this.#sources[lane] = blocks;
     this.#unfed &= ~(1 << lane);
     if (entered !== rows || (lower === undefined && !this.#isFirst(lane, blocks))) return damaged(blocks);

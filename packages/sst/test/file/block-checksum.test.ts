@@ -21,7 +21,7 @@ describe('the checksum of a block', () => {
     );
   });
 
-  it.each([0, 4, 128, 132, 256])('also of every length around %i KiB, where pieces begin and end', (kib) => {
+  it.each([0, 2, 128, 130, 256])('also of every length around %i KiB, where pieces begin and end', (kib) => {
     for (let length = Math.max(0, kib * KIB - 20); length <= kib * KIB + 20; length += 1)
       expectCrc(NOISE.subarray(0, length));
   });

@@ -6,74 +6,29 @@ import { Draw, seedOf } from '../../fuzz/draw.ts';
 import { trialOf } from '../../fuzz/fuzz-case.ts';
 import { WHOLE_BYTES_MAX } from '../../src/codec/lz4.ts';
 import {
-  BLOCK,
-  BLOCKED,
   BlockMerge,
   type BlockMergeOptions,
   END,
   encodeSst,
   MERGE,
-  MERGED,
-  NEEDS,
   NEVER,
   PUT,
   type Row,
   Sst,
   SstWriter,
 } from '../../src/index.ts';
+import { mergedFile, rowsOf } from './merged-file.ts';
 
 const SEED = 21;
 const CASES = 4000;
 
-/** Returns the file that a merge makes of one input; of several versions of a key, all stay. */
-async function mergedAlone(
+function mergedAlone(
   sst: Sst,
   blockBytes: number,
   timestamps?: 'absent',
   options?: Partial<BlockMergeOptions>,
 ): Promise<Uint8Array> {
-  const merge = BlockMerge.begin({
-    lanes: 1,
-    blockBytes,
-    codec: 'lz4',
-    into: 'delta',
-    horizon: Number.NEGATIVE_INFINITY,
-    pins: [],
-    ...options,
-  });
-  if (merge === undefined) expect.fail('this runtime has WebAssembly');
-  const writer = new SstWriter({ blockBytes, timestamps });
-  const blocks = sst.storedBlocks({ readAheadBytes: 2000 });
-  try {
-    for (let stop: number = NEEDS; stop !== MERGED; stop = merge.run()) {
-      if (stop === BLOCK) writer.appendBlock(merge.block);
-      if (stop !== NEEDS) continue;
-      let step = blocks.next();
-      if (step === BLOCKED) {
-        await blocks.load();
-        step = blocks.next();
-      }
-      if (step === END) merge.finish(0);
-      else merge.enter(0, blocks);
-    }
-  } finally {
-    merge.release();
-  }
-  writer.finish();
-  return concatBytes(writer.take());
-}
-
-function rowsOf(sst: Sst): Row[] {
-  const cursor = sst.cursor();
-  const rows: Row[] = [];
-  for (let step = cursor.seekFirst(); step !== END; step = cursor.next()) {
-    const { keyBytes, keyStart, keyEnd, valueBytes, valueStart, valueEnd } = cursor;
-    const key = keyBytes.slice(keyStart, keyEnd);
-    const value = valueBytes.slice(valueStart, valueEnd);
-    const { timestamp, endTimestamp, kind } = cursor;
-    rows.push({ key, value, timestamp, endTimestamp, kind });
-  }
-  return rows;
+  return mergedFile([sst.storedBlocks({ readAheadBytes: 2000 })], { blockBytes, timestamps }, options);
 }
 
 async function outcomeOf<T>(read: () => Promise<T>): Promise<T | string> {
