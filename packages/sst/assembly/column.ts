@@ -1,5 +1,5 @@
 /**
- * Integer columns, as `src/column/integers.ts` specifies them: read in place, row by row, and written from arrays.
+ * Integer columns, as `src/column/integers.ts` specifies them: read in place, some rows at a time, and written from arrays.
  *
  *     +--------------------+--------------+-----------------------+
  *     | head               | base         | n deltas              |

@@ -15,6 +15,7 @@ import { copyOver, reserve, roomOf } from './memory';
 import { KEY_BYTES_MAX, MERGE, NUMBER_MAX, Row } from './row';
 
 const VALUE_BYTES_MAX: i64 = 64 << 20;
+const BLOCK_BYTES_MAX: u64 = 128 << 20;
 const ROW_BYTES: usize = offsetof<Row>();
 
 /** One input. */
@@ -109,6 +110,8 @@ export function openBlock(lane: Lane, length: usize, timestamp: i64): usize {
   if (at == 0) return 0;
   // Claimed lengths may come to more than 2^32.
   let bytes: u64 = shared;
+  /** Of the keys once they are put together. */
+  let whole: u64 = <u64>rows * shared;
   let keyMax: usize = 0;
   for (let bundle: usize = 0, row: usize = 0; bundle < bundles; bundle += 1) {
     const prefix = <usize>numberAt(lane.bundleLengths, bundle);
@@ -116,12 +119,13 @@ export function openBlock(lane: Lane, length: usize, timestamp: i64): usize {
     for (const bundleEnd = min(row + BUNDLE_ROWS, rows); row < bundleEnd; row += 1) {
       const suffix = <usize>numberAt(lane.suffixLengths, row);
       bytes += suffix;
+      whole += prefix + suffix;
       keyMax = max(keyMax, prefix + suffix);
     }
   }
   const keyBytes = bytes;
   bytes += sumOf(lane.valueLengths, rows);
-  if (shared + keyMax > KEY_BYTES_MAX || bytes != <u64>(end - at)) return 0;
+  if (shared + keyMax > KEY_BYTES_MAX || whole > BLOCK_BYTES_MAX || bytes != <u64>(end - at)) return 0;
   const keyRoom = roomOf(min(rows, BUNDLE_ROWS) * (shared + keyMax));
   if (keyRoom > lane.keyRoom) {
     lane.keyRoom = keyRoom;

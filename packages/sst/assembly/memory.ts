@@ -38,7 +38,7 @@ export function roomOf(length: usize): usize {
   return max(length, 128 << 20);
 }
 
-/** Copies to `[to, end)` and up to 31 bytes more, always at least 16. Source and target do not overlap within 16 bytes. */
+/** Copies to `[to, end)` and up to 31 bytes more, always at least 16. Source and target are the same, or 16 bytes apart at least. */
 export function copyOver(from: usize, to: usize, end: usize): void {
   v128.store(to, v128.load(from));
   // Every round of a loop checks the stack: most keys take none.

@@ -1,12 +1,12 @@
 /**
  * The tree of losers over the lanes of a merge (Knuth, "The Art of Computer Programming", 5.4.1).
  *
- *     node 1             the lane that lost there, and its window
- *     nodes 2, 3, …      …
- *     leaves             the lanes, and ended ones up to a power of two
+ *             1              a node has the lane that lost there, and the window of its row
+ *         2       3
+ *       a   b   c   -        the leaves are the lanes, and ended ones up to a power of two
  *
  * Invariants:
- * - All paths have one length: the end of a loop over shorter and longer ones would be mistaken for every third row.
+ * - All paths have one length: the end of a loop over shorter and longer ones could not be foreseen.
  */
 import { compareKeys } from './keys';
 import { Lane, newLane } from './lane';

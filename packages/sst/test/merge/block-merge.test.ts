@@ -40,6 +40,37 @@ async function outcomeOf<T>(read: () => Promise<T>): Promise<T | string> {
   }
 }
 
+/** Expects that reading and merging refuse a file of one block, whose index agrees with its first row. */
+async function expectRefused(
+  payload: Uint8Array,
+  rows: number,
+  key: Uint8Array,
+  timestamp: number,
+): Promise<void> {
+  const writer = new SstWriter({ codec: 'none' });
+  writer.appendBlock({
+    payload,
+    isCompressed: false,
+    rawBytes: payload.length,
+    rows,
+    deletes: 0,
+    merges: 0,
+    rowBytes: 1,
+    firstKey: key,
+    lastKey: key,
+    firstTimestamp: timestamp,
+    minTimestamp: 1,
+    maxTimestamp: timestamp,
+    minEnd: NEVER,
+    maxEnd: NEVER,
+    hashes: new Uint32Array(2),
+  });
+  writer.finish();
+  const sst = Sst.openBytes(concatBytes(writer.take()));
+  expect(await outcomeOf(async () => rowsOf(sst))).toBe('CLORTHO_CORRUPT');
+  expect(await outcomeOf(() => mergedAlone(sst, 32 * 1024))).toBe('CLORTHO_CORRUPT');
+}
+
 it('a damaged or hostile file is merged as it is read, or refused', { timeout: 120_000 }, async () => {
   const corpus = corpusOf(SEED, undefined);
   let refused = 0;
@@ -110,28 +141,19 @@ it('values that claim to come to 2^32 bytes are refused, not taken from the memo
   const head = [0x80, 0x80, 0x08, 0x13, 1];
   const tail = [0x70, 255, 255, 255, 255, 255, 255, 31, 0x00, 0x20, 0x00, 0x80, 1, 0, 0];
   const payload = concatBytes([Uint8Array.from(head), timestamps, Uint8Array.from(tail), key]);
-  const writer = new SstWriter({ codec: 'none' });
-  writer.appendBlock({
-    payload,
-    isCompressed: false,
-    rawBytes: payload.length,
-    rows,
-    deletes: 0,
-    merges: 0,
-    rowBytes: 1,
-    firstKey: key,
-    lastKey: key,
-    firstTimestamp: rows,
-    minTimestamp: 1,
-    maxTimestamp: rows,
-    minEnd: NEVER,
-    maxEnd: NEVER,
-    hashes: new Uint32Array(2),
-  });
-  writer.finish();
-  const sst = Sst.openBytes(concatBytes(writer.take()));
-  expect(await outcomeOf(async () => rowsOf(sst))).toBe('CLORTHO_CORRUPT');
-  expect(await outcomeOf(() => mergedAlone(sst, 32 * 1024))).toBe('CLORTHO_CORRUPT');
+  await expectRefused(payload, rows, key, rows);
+});
+
+it('keys that come to more than a block may are refused, however few bytes store them', async () => {
+  const rows = 2049;
+  const shared = new Uint8Array(65_533).fill(1);
+  const suffixes = Buffer.alloc(2 * rows);
+  for (let row = 0; row < rows; row += 1) suffixes.writeUInt16BE(row, 2 * row);
+  // Columns: timestamp 1, no ends, puts, empty values; what keys share, and two bytes of each.
+  const head = [0x81, 0x10, 0x10, 1, 0x70, 255, 255, 255, 255, 255, 255, 31, 0x00, 0x00];
+  const lengths = [0xfd, 0xff, 0x03, 0x00, 0x10, 2];
+  const payload = concatBytes([Uint8Array.from([...head, ...lengths]), shared, suffixes]);
+  await expectRefused(payload, rows, concatBytes([shared, suffixes.subarray(0, 2)]), 1);
 });
 
 it('a file without rows has no stored blocks to load', async () => {
