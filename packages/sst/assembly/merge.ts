@@ -40,12 +40,9 @@ let least: Lane = changetype<Lane>(0);
 let isBuilt: bool = false;
 /** The bytes that all keys in sight have in common. */
 let stem: usize = 0;
-/** The key of the row that was passed last: in the bundle of its lane, or where it is kept once the lane has left that. */
-let lastKey: usize = 0;
-let keptKey: usize = 0;
-let lastKeyLength: usize = 0;
-let lastWindow: u64 = 0;
-let lastTimestamp: i64 = 0;
+/** The row that was passed last: in the bundle of its lane, or `kept` once the lane has left that. */
+let last: Row = changetype<Row>(0);
+let kept: Row = changetype<Row>(0);
 /** How many keys have come, and how many puts of the last one. */
 let keys: u64 = 0;
 let puts: i64 = 0;
@@ -64,7 +61,8 @@ export function begin(count: i32, blockBytes: usize, packs: bool, target: i32, r
   releaseAll();
   laneCount = count;
   beginTree(count);
-  keptKey = reserve(KEY_BYTES_MAX);
+  last = kept = changetype<Row>(reserve(offsetof<Row>()));
+  kept.key = reserve(KEY_BYTES_MAX);
   keys = 0;
   stoppedStream = 0;
   isBuilt = false;
@@ -161,16 +159,16 @@ export function run(): i32 {
       return unfinished < 0 ? END : stopFor(streamAt(unfinished));
     }
     const row = lane.row;
-    let isNewKey = row.window > lastWindow || keys == 0;
+    let isNewKey = row.window > last.window || keys == 0;
     if (!isNewKey) {
-      const order = compareKeys(row.key, row.keyLength, lastKey, lastKeyLength, stem);
-      if (order < 0 || (order == 0 && row.timestamp >= lastTimestamp)) return DAMAGED;
+      const order = compareKeys(row.key, row.keyLength, last.key, last.keyLength, stem);
+      if (order < 0 || (order == 0 && row.timestamp >= last.timestamp)) return DAMAGED;
       isNewKey = order != 0;
     }
     if (row.kind == MERGE && !(into == DELTA && keepsAll())) return DAMAGED;
     if (isNewKey) locate(row);
     const end =
-      into == HISTORY ? row.end : min(isNewKey ? NUMBER_MAX : lastTimestamp, deletedAt(row.timestamp));
+      into == HISTORY ? row.end : min(isNewKey ? NUMBER_MAX : last.timestamp, deletedAt(row.timestamp));
     if (!isNeeded(row, isNewKey, end)) {
       pass(row, isNewKey);
       continue;
@@ -203,17 +201,17 @@ function pass(row: Row, isNewKey: bool): void {
     puts = 0;
   }
   puts += <i64>(row.kind != DELETE);
-  lastKey = row.key;
-  lastKeyLength = row.keyLength;
-  lastWindow = row.window;
-  lastTimestamp = row.timestamp;
+  last = row;
   isPassed = true;
 }
 
-/** Moves on to the next bundle of the lane that has the last key, which is kept. Returns false if its block has none. */
+/** Moves on to the next bundle of the lane that has the last row, which is kept. Returns false if its block has none. */
 function leaveBundle(lane: Lane): bool {
-  copyOver(lastKey, keptKey, keptKey + lastKeyLength);
-  lastKey = keptKey;
+  copyOver(last.key, kept.key, kept.key + last.keyLength);
+  kept.keyLength = last.keyLength;
+  kept.timestamp = last.timestamp;
+  kept.window = last.window;
+  last = kept;
   return nextBundle(lane);
 }
 
@@ -228,8 +226,8 @@ function stopFor(stream: Stream): i32 {
 /** Finds what all keys in sight have in common, and plays all games anew. */
 function build(): void {
   const hasLast = keys > 0;
-  stem = hasLast ? lastKeyLength : KEY_BYTES_MAX;
-  let model = hasLast ? lastKey : 0;
+  stem = hasLast ? last.keyLength : KEY_BYTES_MAX;
+  let model = hasLast ? last.key : 0;
   for (let index = 0; index < laneCount; index += 1) {
     const lane = laneAt(index);
     if (lane.isEnded) continue;
@@ -238,7 +236,7 @@ function build(): void {
     model = lane.row.key;
   }
   if (model == 0) stem = 0;
-  if (hasLast) lastWindow = windowOf(lastKey, lastKeyLength, stem);
+  if (hasLast) last.window = windowOf(last.key, last.keyLength, stem);
   for (let index = 0; index < laneCount; index += 1) {
     const lane = laneAt(index);
     if (!lane.isEnded && lane.stem != stem) takeWindows(lane, stem);
