@@ -3,13 +3,14 @@
  * sorted, and encoded in WebAssembly; a thread merges the newest runs as late as it can. There is no engine, manifest or base, a merge
  * takes no swap, and all runs stay in memory.
  *
- *     batches ──► columns ──► SST ──► object, unless it fits into a register ──► room for a run? ──► head
+ *     batches ──► columns ──► SST ──► object, unless the head has room ──► room for a run? ──► head
  *
  * Invariants:
  * - No more than twelve runs are committed at any moment, but for those that were found when it was opened.
+ * - A file without an object stays in the head until it is merged: what was acknowledged is on the disk.
  * - Rows have the sizes of the benchmark's, and no key comes twice in a group.
  */
-import { Rounds } from '@clortho/base';
+import { concatBytes, Rounds } from '@clortho/base';
 import { compactionPool } from '@clortho/compaction';
 import { fileObjectStore, type ObjectStore } from '@clortho/object-store';
 import { lmdbRegisterStore, REGISTER_BYTES_MAX } from '@clortho/registers';
@@ -41,16 +42,22 @@ export async function openBareRuns({ folder, durable }: Opening): Promise<Driver
   const head = new Uint8Array(HEAD_BYTES);
   let version = (await registers.read([HEAD]))[0]?.version ?? 0;
   let waiting: (() => void)[] = [];
+  const inHead = new WeakSet<SortedFile>();
+  const carried = (): Uint8Array[] => runs.files.filter((file) => inHead.has(file)).map(({ bytes }) => bytes);
   const rounds = new Rounds(
     () => waiting.length > 0,
     async () => {
       const group = waiting;
       waiting = [];
       const file = columns.take(version + 1);
-      const isInHead = durable && file.bytes.length <= REGISTER_BYTES_MAX;
-      if (!isInHead) await objects.put(`rows/${String(version).padStart(9, '0')}`, file.bytes);
+      const headBytes = carried().reduce((sum, { length }) => sum + length, file.bytes.length);
+      const isInHead = durable && headBytes <= REGISTER_BYTES_MAX;
+      if (isInHead) inHead.add(file);
+      else await objects.put(`rows/${String(version).padStart(9, '0')}`, file.bytes);
       await runs.room();
-      await registers.compareAndSwap([{ key: HEAD, expect: version, value: isInHead ? file.bytes : head }]);
+      const parts = isInHead ? [...carried(), file.bytes] : carried();
+      const value = parts.length === 0 ? head : concatBytes(parts);
+      await registers.compareAndSwap([{ key: HEAD, expect: version, value }]);
       version += 1;
       runs.add(file);
       for (const resolve of group) resolve();
