@@ -107,6 +107,12 @@ export const PEERS: readonly Peer[] = [
     driver: async () => (await import('./kernels/bare-commits.ts')).openBareCommits,
   },
   {
+    name: 'copied-commits',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/copied-commits.ts')).openCopiedCommits,
+  },
+  {
     name: 'bare-runs',
     isKernel: true,
     persistent: true,
@@ -147,6 +153,12 @@ export const PEERS: readonly Peer[] = [
     isKernel: true,
     persistent: true,
     driver: async () => (await import('./kernels/searched-scans.ts')).openSearchedScans,
+  },
+  {
+    name: 'bare-reopening',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/bare-reopening.ts')).openBareReopening,
   },
 ];
 
