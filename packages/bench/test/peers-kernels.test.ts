@@ -45,6 +45,22 @@ it('bare-runs has all rows after merges of merges', async () => {
   expect(readdirSync(join(opening.folder, 'merged')).some((name) => name.includes('-2.'))).toBe(true);
 });
 
+it('threaded-runs has made sorted files of what it acknowledges', async () => {
+  const opening = await loaded('threaded-runs');
+  const driver = await (await importPeer(peerNamed('threaded-runs')))(opening);
+  const more = rowsheet(8000, 'bytes', 2);
+  await driver.write(more.rows(0, more.entries));
+  await driver.close();
+  const runs = readdirSync(opening.folder).find((name) => name.startsWith('runs-')) as string;
+  const files = await (await importPeer(peerNamed('bare-runs')))({
+    ...opening,
+    folder: join(opening.folder, runs),
+  });
+  for (const { key, value } of more.rows(0, more.entries))
+    expect(Buffer.from((await files.get(key)) ?? []).equals(value)).toBe(true);
+  await files.close();
+});
+
 it('indexed-commits answers with what was written last, from its index, across merges of merges', async () => {
   const opening = await loaded('merged-commits');
   const driver = await (await importPeer(peerNamed('indexed-commits')))(opening);

@@ -119,6 +119,12 @@ export const PEERS: readonly Peer[] = [
     driver: async () => (await import('./kernels/bare-runs.ts')).openBareRuns,
   },
   {
+    name: 'threaded-runs',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/threaded-runs.ts')).openThreadedRuns,
+  },
+  {
     name: 'merged-commits',
     isKernel: true,
     persistent: true,

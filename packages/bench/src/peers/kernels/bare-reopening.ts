@@ -1,6 +1,6 @@
 /**
  * The least that a store in these formats does before its first row: it reads one register, the tail of one file, and one block. There
- * is no engine, manifest or cache, and the filter is not looked at.
+ * is no engine, manifest, cache or filter.
  *
  *     head: the sizes of all files ──► the file that the number of the row names ──► block
  *
@@ -17,12 +17,13 @@ import { numberOfKey, PlacedRows } from './placed-rows.ts';
 const HEAD = 'head';
 /** Some 4 MiB in blocks of 32 KiB, as Clortho's files in a folder are. */
 const FILE_ROWS = 65_536;
-const BLOCKS = { blockBytes: 32 * 1024, codec: 'lz4' } as const;
+const WRITER = { blockBytes: 32 * 1024, codec: 'lz4', filter: { family: 'none' } } as const;
 
 /** Opens it with what was loaded. */
-export async function openBareReopening({ folder }: Opening): Promise<Driver> {
+export async function openBareReopening({ folder, durable }: Opening): Promise<Driver> {
   const objects = fileObjectStore(folder, { create: true });
-  const registers = await lmdbRegisterStore(folder, { create: true });
+  // It is not durable while it is loaded.
+  const registers = await lmdbRegisterStore(folder, { create: !durable });
   let head = (await registers.read([HEAD]))[0]?.value;
   let loaded: PlacedRows | undefined;
   const write = async (rows: readonly Row[]): Promise<void> => {
@@ -42,7 +43,7 @@ export async function openBareReopening({ folder }: Opening): Promise<Driver> {
     const source = {
       read: (offset: number, length: number) => objects.get(nameOf(file), { offset, length }),
     };
-    const sst = await Sst.open(source, { size, tailBytes, ignoreFilter: true });
+    const sst = await Sst.open(source, { size, tailBytes });
     return (await sst.get(key as Uint8Array))?.value;
   };
   const onlyPoints = (): Promise<never> => Promise.reject(new Error('only points are read'));
@@ -66,7 +67,7 @@ export async function openBareReopening({ folder }: Opening): Promise<Driver> {
 async function writeFiles(rows: PlacedRows, objects: ObjectStore): Promise<Uint8Array> {
   const sizes: number[] = [];
   for (let file = 0; rows.at(file * FILE_ROWS) !== undefined; file += 1) {
-    const writer = new SstWriter(BLOCKS);
+    const writer = new SstWriter(WRITER);
     for (let place = file * FILE_ROWS; place < (file + 1) * FILE_ROWS; place += 1) {
       const row = rows.at(place);
       if (row === undefined) break;

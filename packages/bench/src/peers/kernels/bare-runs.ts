@@ -22,6 +22,8 @@ import { mergeFiles, type SortedFile, sortedFile } from './sorted-file.ts';
 
 const HEAD = 'head';
 const HEAD_BYTES = 2048;
+/** As in Clortho: every swap writes all of them again. */
+const CARRIED_BYTES_MAX = REGISTER_BYTES_MAX / 2;
 const ROW_BYTES = KEY_BYTES + VALUE_BYTES;
 const BLOCKS = { blockBytes: 32 * 1024, codec: 'lz4' } as const;
 const GROUP_ROWS_MAX = 16_384;
@@ -31,8 +33,13 @@ const RUNS_DUE = 10;
 const FAN_IN_MIN = 4;
 const MERGES_MAX = 2;
 
+/** It takes rows that lie back to back as well. */
+export interface BareRuns extends Driver {
+  writeBytes(bytes: Uint8Array): Promise<void>;
+}
+
 /** Opens it with what was loaded. */
-export async function openBareRuns({ folder, durable }: Opening): Promise<Driver> {
+export async function openBareRuns({ folder, durable }: Opening): Promise<BareRuns> {
   const objects = fileObjectStore(folder, { create: true });
   const registers = await lmdbRegisterStore(folder, { create: true });
   const loaded: Uint8Array[] = [];
@@ -51,7 +58,7 @@ export async function openBareRuns({ folder, durable }: Opening): Promise<Driver
       waiting = [];
       const file = columns.take(version + 1);
       const headBytes = carried().reduce((sum, { length }) => sum + length, file.bytes.length);
-      const isInHead = durable && headBytes <= REGISTER_BYTES_MAX;
+      const isInHead = durable && headBytes <= CARRIED_BYTES_MAX;
       if (isInHead) inHead.add(file);
       else await objects.put(`rows/${String(version).padStart(9, '0')}`, file.bytes);
       await runs.room();
@@ -63,11 +70,14 @@ export async function openBareRuns({ folder, durable }: Opening): Promise<Driver
       for (const resolve of group) resolve();
     },
   );
-  const write = (rows: readonly Row[]): Promise<void> => {
-    columns.add(rows);
+  const committed = (): Promise<void> => {
     // Behind all who were told of the last commit.
     if (waiting.length === 0) setImmediate(() => rounds.wake());
     return new Promise((resolve) => waiting.push(resolve));
+  };
+  const write = (rows: readonly Row[]): Promise<void> => {
+    columns.add(rows);
+    return committed();
   };
   const opened = new WeakMap<Uint8Array, Sst>();
   const get = async (key: Key): Promise<Value> => {
@@ -83,6 +93,10 @@ export async function openBareRuns({ folder, durable }: Opening): Promise<Driver
   return {
     keys: 'bytes',
     write,
+    writeBytes(bytes) {
+      columns.addBytes(bytes);
+      return committed();
+    },
     put: groupedPuts(write),
     get,
     getMany: (keys) => Promise.all(keys.map(get)),
@@ -111,6 +125,11 @@ class Columns {
       this.#bytes.set(value, this.#count * ROW_BYTES + KEY_BYTES);
       this.#count += 1;
     }
+  }
+
+  addBytes(bytes: Uint8Array): void {
+    this.#bytes.set(bytes, this.#count * ROW_BYTES);
+    this.#count += bytes.length / ROW_BYTES;
   }
 
   /** Returns their file, and begins anew. */

@@ -19,16 +19,41 @@ const HEAD = 'head';
 const HEAD_BYTES = 2048;
 const GROUP_BYTES_MAX = 16_384 * (KEY_BYTES + VALUE_BYTES);
 
+/** Where groups go. */
+export interface Groups {
+  /** Resolves once rows that lie back to back, in shared memory, are durable. One call at a time. */
+  commit(bytes: Uint8Array): Promise<void>;
+  close(): Promise<void>;
+}
+
 /** Opens it with what was loaded. */
 export async function openCopiedCommits({ folder }: Opening): Promise<Driver> {
   const objects = fileObjectStore(folder, { create: true });
   const registers = await lmdbRegisterStore(folder, { create: true });
-  const rows = new PlacedRows();
-  for await (const { key } of objects.list('rows/'))
-    visitRows(await objects.get(key), (row, value) => rows.set(row, value));
   const head = new Uint8Array(HEAD_BYTES);
   let version = (await registers.read([HEAD]))[0]?.version ?? 0;
-  let [filling, leaving] = [new Uint8Array(GROUP_BYTES_MAX), new Uint8Array(GROUP_BYTES_MAX)];
+  return copyingTo(folder, {
+    async commit(bytes) {
+      await objects.put(`rows/${String(version).padStart(9, '0')}`, bytes);
+      await registers.compareAndSwap([{ key: HEAD, expect: version, value: head }]);
+      version += 1;
+    },
+    async close() {
+      await objects.close();
+      await registers.close();
+    },
+  });
+}
+
+/** Returns a store with the rows that this kernel has left in `folder`, whose writes go to `groups`. */
+export async function copyingTo(folder: string, groups: Groups): Promise<Driver> {
+  const rows = new PlacedRows();
+  const objects = fileObjectStore(folder, { create: true });
+  for await (const { key } of objects.list('rows/'))
+    visitRows(await objects.get(key), (row, value) => rows.set(row, value));
+  await objects.close();
+  const buffer = (): Uint8Array => new Uint8Array(new SharedArrayBuffer(GROUP_BYTES_MAX));
+  let [filling, leaving] = [buffer(), buffer()];
   let end = 0;
   let waiting: (() => void)[] = [];
   const rounds = new Rounds(
@@ -36,9 +61,7 @@ export async function openCopiedCommits({ folder }: Opening): Promise<Driver> {
     async () => {
       const [group, bytes] = [waiting, filling.subarray(0, end)];
       [filling, leaving, end, waiting] = [leaving, filling, 0, []];
-      await objects.put(`rows/${String(version).padStart(9, '0')}`, bytes);
-      await registers.compareAndSwap([{ key: HEAD, expect: version, value: head }]);
-      version += 1;
+      await groups.commit(bytes);
       // Each goes on with its next batch, in a turn of its own.
       for (const resolve of group) {
         resolve();
@@ -64,8 +87,7 @@ export async function openCopiedCommits({ folder }: Opening): Promise<Driver> {
     put: groupedPuts(write),
     async close() {
       await rounds.rest();
-      await objects.close();
-      await registers.close();
+      await groups.close();
     },
   };
 }
