@@ -87,15 +87,18 @@ function loopOf(clock: Clock): Loop {
 /** How much is copied between two looks at the clock: fresh memory takes a page fault for every 4 KiB. */
 const COPY_BYTES = 128 * 1024;
 
-/** Returns the bytes of `parts` in memory of their own, and lets the event loop turn on the way. */
-export async function copyInTurns(parts: readonly Uint8Array[], clock: Clock): Promise<Uint8Array> {
+/**
+ * Returns the bytes of `parts` in memory of their own, and lets the event loop turn on the way. Copies that are made side by side share
+ * a `pace`, or their stretches add up. One of less than 128 KiB never pauses.
+ */
+export async function copyInTurns(parts: readonly Uint8Array[], pace: Pace): Promise<Uint8Array> {
   const copy = new Uint8Array(unfilledMemory(parts.reduce((sum, part) => sum + part.length, 0)));
-  const pace = new Pace(clock, 1);
+  const isLarge = copy.length >= COPY_BYTES;
   let end = 0;
   for (const part of parts) {
     for (let start = 0; start < part.length; start += COPY_BYTES) {
+      if (isLarge && pace.isDue()) await pace.pause();
       copy.set(part.subarray(start, start + COPY_BYTES), end + start);
-      if (pace.isDue()) await pace.pause();
     }
     end += part.length;
   }

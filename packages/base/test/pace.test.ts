@@ -1,6 +1,6 @@
 /** How long a stretch of work lasts. */
 import { expect, it } from 'vitest';
-import { type Clock, Pace, systemClock } from '../src/index.ts';
+import { type Clock, copyInTurns, Pace, systemClock } from '../src/index.ts';
 
 it.each([
   ['that shares a pace', true],
@@ -41,4 +41,24 @@ it('work has a whole stretch again once the others are done', async () => {
   expect(pace.isDue()).toBe(true);
   await paused;
   expect(pace.isDue()).toBe(false);
+});
+
+it('copies that share a pace have one stretch in a turn, although each is shorter than that', async () => {
+  // Every look at the clock, which is one for 128 KiB, takes a millisecond.
+  let nowMs = 0;
+  const clock: Clock = { ...systemClock, monotonic: () => (nowMs += 1) };
+  const pace = new Pace(clock, 1, 20);
+  const parts = Array.from({ length: 8 }, (_, index) => Buffer.alloc(2 ** 20, index));
+  const copying = Promise.all(parts.map((part) => copyInTurns([part], pace)));
+  expect(nowMs).toBeLessThanOrEqual(20 + parts.length + 1);
+  expect((await copying).map((copy, index) => parts[index]?.equals(copy))).not.toContain(false);
+});
+
+it('a small copy does not wait for a turn, however long ago its pace has paused', async () => {
+  let [nowMs, pauses] = [0, 0];
+  const clock: Clock = { ...systemClock, monotonic: () => nowMs, sleep: async () => void (pauses += 1) };
+  const pace = new Pace(clock, 1);
+  nowMs = 1000;
+  expect(await copyInTurns([Uint8Array.of(1), Uint8Array.of(2, 3)], pace)).toEqual(Uint8Array.of(1, 2, 3));
+  expect(pauses).toBe(0);
 });

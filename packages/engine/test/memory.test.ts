@@ -1,7 +1,7 @@
 /** Memory that is used again, or freed, was nobody's any more. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { compareBytes, encodeUtf8, systemClock } from '@clortho/base';
+import { compareBytes, encodeUtf8, Pace, systemClock } from '@clortho/base';
 import { encodeBatch, PUT, Sst } from '@clortho/sst';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -46,16 +46,26 @@ describe('a whole file that is forgotten', () => {
     ['is freed', true, () => undefined, true],
     ['stays if others have its bytes', false, () => undefined, false],
     ['stays if it was read', true, (file: OpenFile) => file.sst(), false],
-    ['stays while it is copied', true, (file: OpenFile) => file.copy(0, 100, systemClock), false],
   ])('%s', async (_, isOwn, use, isFreed) => {
     const { bytes, summary } = encodeBatch([
       { key: encodeUtf8('a'), timestamp: 1, kind: PUT, value: noise(1, 50_000) },
     ]);
     const file = OpenFile.ofWhole(bytes, summary, isOwn, () => Sst.openBytes(bytes));
-    const used = use(file);
+    use(file);
     file.forget();
-    await used;
     expect(bytes.length === 0).toBe(isFreed);
+  });
+
+  it('stays while a copy waits for its turn', async () => {
+    const { bytes, summary } = encodeBatch([
+      { key: encodeUtf8('a'), timestamp: 1, kind: PUT, value: noise(1, 300_000) },
+    ]);
+    const expected = Buffer.from(bytes);
+    const file = OpenFile.ofWhole(bytes, summary, true, () => Sst.openBytes(bytes));
+    const alwaysDue = new Pace(systemClock, 1, -1);
+    const copy = file.copy(0, bytes.length, alwaysDue);
+    file.forget();
+    expect(expected.equals((await copy) as Uint8Array)).toBe(true);
   });
 });
 

@@ -35,13 +35,13 @@ import { RowSteps } from './row-steps.ts';
 export interface ExecuteOptions extends MergeRunOptions {
   /** Measures slices and yields between them. Default: the clock of the machine. */
   readonly clock?: Clock | undefined;
-  /** The thread is released after this long. Default 8. */
+  /** The thread is released after this long. Default 4. */
   readonly sliceMs?: number | undefined;
   /** Memory for outputs, which merges on the same thread may share. Default: of this merge alone. */
   readonly spare?: SparePieces | undefined;
 }
 
-const SLICE_MS = 8;
+const SLICE_MS = 4;
 /** Progress is told after the first slice, and then so often: it may have to wake another thread. */
 const REPORT_MS = 50;
 

@@ -205,6 +205,8 @@ async function load(): Promise<{ readonly Pool: typeof Piscina; readonly filenam
     throw new Error(
       'merge-worker.js is missing, as in a bundle: leave @clortho/* outside of it, or ignore this',
     );
+  // To load it takes 10–20 ms in one piece: that is not added to the turn of whoever asks.
+  await systemClock.sleep(1);
   checkDescriptors();
   const { Piscina: Pool } = await import('piscina');
   return { Pool, filename: url.href };

@@ -4,7 +4,7 @@
  * Invariants:
  * - The memory of a whole file is freed only if nobody can have a view of it: it is the file's alone, was never read, and is not being copied.
  */
-import { type Clock, copyInTurns, freeMemory } from '@clortho/base';
+import { copyInTurns, freeMemory, type Pace } from '@clortho/base';
 import { OPEN_FILE_BYTES, type Sst, type SstSummary } from '@clortho/sst';
 
 /** What a byte of a tail takes once it is decoded, roughly, … */
@@ -74,10 +74,10 @@ export class OpenFile {
   }
 
   /** Returns a copy of a range, if all bytes are here. */
-  copy(offset: number, length: number, clock: Clock): Promise<Uint8Array> | undefined {
+  copy(offset: number, length: number, pace: Pace): Promise<Uint8Array> | undefined {
     if (this.#whole === undefined) return undefined;
     this.#copies += 1;
-    return copyInTurns([this.#whole.subarray(offset, offset + length)], clock).finally(() => {
+    return copyInTurns([this.#whole.subarray(offset, offset + length)], pace).finally(() => {
       this.#copies -= 1;
     });
   }

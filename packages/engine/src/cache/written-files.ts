@@ -17,10 +17,13 @@ type MergeInput = Pick<FileEntry, 'id' | 'tier' | 'bytes'>;
 /** See the module. */
 export class WrittenFiles {
   readonly #parts: TableParts;
+  /** A merge asks for all its inputs at once. */
+  readonly #copying: Pace;
 
-  /** Has no state of its own. */
+  /** Holds no files of its own. */
   constructor(parts: TableParts) {
     this.#parts = parts;
+    this.#copying = new Pace(parts.clock, 1);
   }
 
   /**
@@ -76,11 +79,11 @@ export class WrittenFiles {
     length: number,
     signal?: AbortSignal,
   ): Promise<Omit<MergeRead, 'isShared'>> {
-    const { files, openFiles, clock } = this.#parts;
-    const copy = openFiles.find(file)?.copy(offset, length, clock);
+    const { files, openFiles } = this.#parts;
+    const copy = openFiles.find(file)?.copy(offset, length, this.#copying);
     if (copy !== undefined) return { bytes: await copy, nearBytes: length };
     const { bytes, nearBytes, isShared } = await files.readOnce(file, offset, length, signal);
-    return { bytes: isShared ? await copyInTurns([bytes], clock) : bytes, nearBytes };
+    return { bytes: isShared ? await copyInTurns([bytes], this.#copying) : bytes, nearBytes };
   }
 
   /** Keeps a small file in memory as it is, to be opened when it is first read. Returns whether it is small. */

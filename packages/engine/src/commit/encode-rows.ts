@@ -163,7 +163,7 @@ export class RowEncoder {
     const tree = { family: family.record.number, tier: 'delta', level: 0, run: 0, uniform: true } as const;
     return {
       place: { shard, family },
-      bytes: await inOnePiece(writer.take(), this.#clock),
+      bytes: await inOnePiece(writer.take(), pace),
       draft,
       held: this.#areWanted(rows) ? set : undefined,
       entry: (id) => fileEntryOf(summary, { id, ...tree }),
@@ -199,9 +199,9 @@ function expectedOf({ columns, order }: ReducedRows): number {
 }
 
 /** Returns the bytes of a file in memory that has little room for more. */
-async function inOnePiece(pieces: readonly Uint8Array[], clock: Clock): Promise<Uint8Array> {
+async function inOnePiece(pieces: readonly Uint8Array[], pace: Pace): Promise<Uint8Array> {
   const [only] = pieces;
   const fits =
     only !== undefined && pieces.length === 1 && only.buffer.byteLength <= KEPT_ROOM_FACTOR * only.length;
-  return fits ? only : copyInTurns(pieces, clock);
+  return fits ? only : copyInTurns(pieces, pace);
 }

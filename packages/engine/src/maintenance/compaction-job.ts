@@ -9,7 +9,7 @@
  *   of its inputs there goes to disk as well.
  * - Large outputs that memory would not keep do not come to this thread, if the object store has drafts.
  */
-import { copyBytes, copyInTurns, isClorthoError } from '@clortho/base';
+import { copyBytes, copyInTurns, isClorthoError, Pace } from '@clortho/base';
 import {
   bytesOf,
   type DropPlan,
@@ -155,7 +155,8 @@ export async function runMerge(
       const { tier } = output.file;
       await spend(summary.bytes, signal);
       const [first] = chunks;
-      const whole = first !== undefined && chunks.length === 1 ? first : await copyInTurns(chunks, clock);
+      const whole =
+        first !== undefined && chunks.length === 1 ? first : await copyInTurns(chunks, new Pace(clock, 1));
       // In memory of its own size: it stays for as long as its entry.
       const content = whole.length <= headBytes ? copyBytes(whole) : undefined;
       headBytes -= content?.length ?? 0;
