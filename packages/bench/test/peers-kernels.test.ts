@@ -45,6 +45,24 @@ it('bare-runs has all rows after merges of merges', async () => {
   expect(readdirSync(join(opening.folder, 'merged')).some((name) => name.includes('-2.'))).toBe(true);
 });
 
+it.each(['bare-runs', 'placed-runs'])(
+  '%s answers with the last of the rows that a group has of a key',
+  async (name) => {
+    const driver = await (await importPeer(peerNamed(name)))(await loaded(name));
+    const random = seededRandom(1);
+    const model = new Map<number, Buffer>();
+    const puts = Array.from({ length: 500 }, () => {
+      const number = randomBelow(random, 120);
+      model.set(number, valueOfNumber(number, random));
+      return driver.put(keyOfNumber(number, 'bytes'), model.get(number) as Buffer);
+    });
+    await Promise.all(puts);
+    for (const [number, value] of model)
+      expect(value.equals((await driver.get(keyOfNumber(number, 'bytes'))) as Uint8Array)).toBe(true);
+    await driver.close();
+  },
+);
+
 it('threaded-runs has made sorted files of what it acknowledges', async () => {
   const opening = await loaded('threaded-runs');
   const driver = await (await importPeer(peerNamed('threaded-runs')))(opening);

@@ -125,6 +125,12 @@ export const PEERS: readonly Peer[] = [
     driver: async () => (await import('./kernels/threaded-runs.ts')).openThreadedRuns,
   },
   {
+    name: 'placed-runs',
+    isKernel: true,
+    persistent: true,
+    driver: async () => (await import('./kernels/placed-runs.ts')).openPlacedRuns,
+  },
+  {
     name: 'merged-commits',
     isKernel: true,
     persistent: true,

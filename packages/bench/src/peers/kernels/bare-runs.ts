@@ -8,9 +8,9 @@
  * Invariants:
  * - No more than twelve runs are committed at any moment, but for those that were found when it was opened.
  * - A file without an object stays in the head until it is merged: what was acknowledged is on the disk.
- * - Rows have the sizes of the benchmark's, and no key comes twice in a group.
+ * - Rows have the sizes of the benchmark's.
  */
-import { concatBytes, Rounds } from '@clortho/base';
+import { concatBytes, equalSlices, Rounds } from '@clortho/base';
 import { compactionPool } from '@clortho/compaction';
 import { fileObjectStore, type ObjectStore } from '@clortho/object-store';
 import { lmdbRegisterStore, REGISTER_BYTES_MAX } from '@clortho/registers';
@@ -140,14 +140,30 @@ class Columns {
     const keyStarts = this.#keyStarts.subarray(0, count);
     const keyEnds = this.#keyEnds.subarray(0, count);
     const valueEnds = this.#valueEnds.subarray(0, count);
-    const order = sortKeySlices(bytes, keyStarts, keyEnds);
+    const ties = new Uint8Array(count);
+    const order = this.#lastOfEachKey(sortKeySlices(bytes, keyStarts, keyEnds, ties), ties);
     const encoder = BlockEncoder.begin({ bytes, keyStarts, keyEnds, valueEnds }, BLOCKS) as BlockEncoder;
     const writer = new SstWriter({ ...BLOCKS, timestamps: 'absent', expectedBytes: bytes.length });
-    for (const block of encoder.blocks(order, this.#kinds.subarray(0, count))) writer.appendBlock(block);
+    for (const block of encoder.blocks(order, this.#kinds.subarray(0, order.length)))
+      writer.appendBlock(block);
     encoder.release();
     const summary = writer.finish();
     const file = sortedFile(writer.take(), summary, 0, run);
     return { ...file, facts: { ...file.facts, uniform: true, minTimestamp: run, maxTimestamp: run } };
+  }
+
+  /** The order is stable. */
+  #lastOfEachKey(order: Uint32Array, ties: Uint8Array): Uint32Array {
+    const bytes = this.#bytes;
+    let kept = 0;
+    for (let place = 0; place < order.length; place += 1) {
+      const start = (order[place] as number) * ROW_BYTES;
+      const next = (order[place + 1] ?? 0) * ROW_BYTES;
+      const isOverwritten =
+        ties[place + 1] === 1 && equalSlices(bytes, start, start + KEY_BYTES, bytes, next, next + KEY_BYTES);
+      if (!isOverwritten) order[kept++] = order[place] as number;
+    }
+    return order.subarray(0, kept);
   }
 }
 

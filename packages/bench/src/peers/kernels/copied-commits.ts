@@ -45,13 +45,19 @@ export async function openCopiedCommits({ folder }: Opening): Promise<Driver> {
   });
 }
 
-/** Returns a store with the rows that this kernel has left in `folder`, whose writes go to `groups`. */
-export async function copyingTo(folder: string, groups: Groups): Promise<Driver> {
+/** Returns the rows that this kernel has left in a folder. */
+export async function loadedRows(folder: string): Promise<PlacedRows> {
   const rows = new PlacedRows();
   const objects = fileObjectStore(folder, { create: true });
   for await (const { key } of objects.list('rows/'))
     visitRows(await objects.get(key), (row, value) => rows.set(row, value));
   await objects.close();
+  return rows;
+}
+
+/** Returns a store with those rows, whose writes go to `groups`. */
+export async function copyingTo(folder: string, groups: Groups): Promise<Driver> {
+  const rows = await loadedRows(folder);
   const buffer = (): Uint8Array => new Uint8Array(new SharedArrayBuffer(GROUP_BYTES_MAX));
   let [filling, leaving] = [buffer(), buffer()];
   let end = 0;
