@@ -51,6 +51,7 @@ it('copies that share a pace have one stretch in a turn, although each is shorte
   const parts = Array.from({ length: 8 }, (_, index) => Buffer.alloc(2 ** 20, index));
   const copying = Promise.all(parts.map((part) => copyInTurns([part], pace)));
   expect(nowMs).toBeLessThanOrEqual(20 + parts.length + 1);
+  expect(await Promise.race([copying, clock.sleep(0).then(() => 'a turn')])).toBe('a turn');
   expect((await copying).map((copy, index) => parts[index]?.equals(copy))).not.toContain(false);
 });
 
