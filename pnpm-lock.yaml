@@ -7,8 +7,8 @@ settings:
 catalogs:
   default:
     '@aws-sdk/client-dynamodb':
-      specifier: 3.1204.0
-      version: 3.1204.0
+      specifier: 3.1205.0
+      version: 3.1205.0
     '@aws-sdk/client-s3':
       specifier: 3.1204.0
       version: 3.1204.0
@@ -373,7 +373,7 @@ importers:
     dependencies:
       '@aws-sdk/client-dynamodb':
         specifier: 'catalog:'
-        version: 3.1204.0
+        version: 3.1205.0
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
         version: 3.1204.0
@@ -554,8 +554,8 @@ packages:
     resolution: {integrity: sha512-7wFeGP5RNSD/GUNU8bRSppjz+RZ7MNLherIveMqWFmkIG/5+5VszP5L6MOAD7P78YGLSzkRzik5VaT5DU9gNlA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/client-dynamodb@3.1204.0':
-    resolution: {integrity: sha512-JtDNJ/K9vW3QLYhE7xU0ez0lfm+G3OTxxzxAoIjVa2yleoq4d+MAPtl41EnbTER4UAWUozfV4J6LwlLBA0vb2Q==}
+  '@aws-sdk/client-dynamodb@3.1205.0':
+    resolution: {integrity: sha512-Bsm+LdUxAUMlwCZzkkCNsFt/Eca9l+jDOueM5GvEFK7CjbHolZOSlZvwTKbK/dKGRlry3RtIl4yJFIOdw93tNQ==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/client-s3@3.1204.0':
@@ -598,8 +598,8 @@ packages:
     resolution: {integrity: sha512-CpSVK4B9Zg8OSf25cjRB63IXNQFgcyTPXqXC77UhiZGPIcPdO0uNGy5eyXJuKzaO7MqfDn1xkL0Ta3dCaGvR2w==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/dynamodb-codec@3.973.72':
-    resolution: {integrity: sha512-qMwEgV8a7JNDOU15V0hf6Q2UiCxQ0am+HCXmP7xSEJoXFHE3uDTGZwJmUro91+rUtGM9RAosK/IVNi3ihW9vRA==}
+  '@aws-sdk/dynamodb-codec@3.973.73':
+    resolution: {integrity: sha512-pJEorXJi+tbRxmY5otBSO/WPWeZ1iLUU9hJe2yJj4XNd00Gj6FYBs2VUH86DhSSpORp0mj8IXAi43GxFgpz8Vg==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/endpoint-cache@3.972.12':
@@ -2799,11 +2799,11 @@ snapshots:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/client-dynamodb@3.1204.0':
+  '@aws-sdk/client-dynamodb@3.1205.0':
     dependencies:
       '@aws-sdk/core': 3.982.8
       '@aws-sdk/credential-provider-node': 3.973.9
-      '@aws-sdk/dynamodb-codec': 3.973.72
+      '@aws-sdk/dynamodb-codec': 3.973.73
       '@aws-sdk/middleware-endpoint-discovery': 3.972.46
       '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
@@ -2922,7 +2922,7 @@ snapshots:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/dynamodb-codec@3.973.72':
+  '@aws-sdk/dynamodb-codec@3.973.73':
     dependencies:
       '@aws-sdk/core': 3.982.8
       '@smithy/core': 3.45.0
