@@ -1,5 +1,5 @@
 /** A process that runs the core workloads of YCSB on a loaded store, for 256 callers, every write durable. */
-import { encodeUtf8, hash32, seededRandom } from '@clortho/base';
+import { encodeUtf8, freeMemory, hash32, seededRandom } from '@clortho/base';
 import { KEY_BYTES } from '../../workload/rows.ts';
 import { beSubject } from '../../workload/subject.ts';
 import type { Driver, Key, Value } from '../driver.ts';
@@ -29,15 +29,16 @@ await beSubject(async (given) => {
   await comeToRest();
   const records = new Records(driver, entries);
   // One at a time: what was drawn for it counts as memory of the process.
-  let last: { readonly workload: string; readonly run: ReturnType<typeof prepare> } | undefined;
+  let last: { readonly workload: string; readonly prepared: Prepared } | undefined;
   return {
     async round(request) {
       const workload = request as string;
       if (last?.workload !== workload) {
-        last = { workload, run: prepare(records, workload, seed) };
-        await last.run(WARM_UP_SHARE * seconds);
+        last?.prepared.free();
+        last = { workload, prepared: prepare(records, workload, seed) };
+        await last.prepared.run(WARM_UP_SHARE * seconds);
       }
-      const { run } = last;
+      const { run } = last.prepared;
       return measured(() => run(seconds));
     },
     end: () => driver.close(),
@@ -52,8 +53,15 @@ interface Caller {
   number: number;
 }
 
+/** A workload whose operations were drawn. */
+interface Prepared {
+  /** Returns how many calls were answered. */
+  readonly run: (seconds: number) => Promise<number>;
+  readonly free: () => void;
+}
+
 /** Draws what will be asked for before the time begins. Each round goes on where the last one ended. */
-function prepare(records: Records, workload: string, seed: number): (seconds: number) => Promise<number> {
+function prepare(records: Records, workload: string, seed: number): Prepared {
   const { driver } = records;
   // With one seed for all, a workload would ask for the records that the one before has just brought into caches.
   const random = seededRandom(hash32(encodeUtf8(`${workload} ${seed}`)));
@@ -98,11 +106,15 @@ function prepare(records: Records, workload: string, seed: number): (seconds: nu
   const check = (answer: unknown, count: number, index: number): void => {
     if (kindOf(count) === 'read') checkValue(answer as Value, (callers[index] as Caller).number);
   };
-  return async (seconds) => {
+  const run = async (seconds: number): Promise<number> => {
     const calls = await callFor(YCSB_CALLERS, seconds, call, check);
     begun = (begun + calls) % DRAWN;
     return calls;
   };
+  const free = (): void => {
+    for (const drawn of [kinds, numbers, rows, noise]) freeMemory(new Uint8Array(drawn.buffer));
+  };
+  return { run, free };
 }
 
 function read(driver: Driver, key: Key): Value | Promise<Value> {
