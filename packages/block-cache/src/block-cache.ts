@@ -130,8 +130,8 @@ export interface BlockCache<V> {
   resize(bytesMax: number): void;
   /** Removes the key. A load of it that is in flight is returned to its callers and not cached. */
   delete(key: number): void;
-  /** Removes all keys in `[first, end)`, as {@link BlockCache.delete} does. */
-  deleteRange(first: number, end: number): void;
+  /** Removes all keys in `[first, end)`, as {@link BlockCache.delete} does. Returns the values that they had, in no order. */
+  deleteRange(first: number, end: number): V[];
   /** Removes all keys, as {@link BlockCache.delete} does. The counters go on. */
   clear(): void;
   /** Returns the counters as of this call. */
@@ -248,8 +248,8 @@ export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
     },
     deleteRange(first, end) {
       curve?.deleteRange(first, end);
-      resident.deleteRange(first, end);
       for (const key of flights.keys()) if (key >= first && key < end) flights.delete(key);
+      return resident.deleteRange(first, end);
     },
     clear() {
       curve?.deleteRange(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);

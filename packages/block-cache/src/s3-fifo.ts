@@ -59,8 +59,8 @@ export interface S3Fifo<V> {
   resize(bytesMax: number): void;
   /** Forgets the key, its ghost included. */
   delete(key: number): void;
-  /** Forgets all keys in `[first, end)`. */
-  deleteRange(first: number, end: number): void;
+  /** Forgets all keys in `[first, end)`, and returns their values. */
+  deleteRange(first: number, end: number): V[];
   /** Forgets everything; the counters stay. */
   clear(): void;
 }
@@ -264,18 +264,24 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
       if (entry !== undefined) forget(entry);
     },
     deleteRange(first, end) {
+      const values: V[] = [];
+      const take = (entry: Entry<V> | undefined): void => {
+        if (entry?.value !== undefined) values.push(entry.value);
+        if (entry !== undefined) forget(entry);
+      };
       // A file's key space is far wider than its blocks: walk whichever is shorter.
       if (end - first < known.size() && Number.isSafeInteger(first) && end <= Number.MAX_SAFE_INTEGER) {
-        for (let key = first; key < end; key += 1) this.delete(key);
-        return;
+        for (let key = first; key < end; key += 1) take(known.get(key));
+        return values;
       }
       for (const queue of queues) {
         for (let entry = queue.oldest; entry !== undefined;) {
           const next: Entry<V> | undefined = entry.newer;
-          if (entry.key >= first && entry.key < end) forget(entry);
+          if (entry.key >= first && entry.key < end) take(entry);
           entry = next;
         }
       }
+      return values;
     },
     clear() {
       for (const queue of queues) {

@@ -49,7 +49,12 @@ describe('any sequence of steps', () => {
               cache.delete(each.key);
               latest.delete(each.key);
             } else if (each.kind === 'deleteRange') {
-              cache.deleteRange(each.key, each.key + each.length);
+              const held = [...latest].filter(
+                ([at]) => at >= each.key && at < each.key + each.length && cache.has(at),
+              );
+              const values = cache.deleteRange(each.key, each.key + each.length);
+              expect(new Set(values)).toEqual(new Set(held.map(([, block]) => block)));
+              expect(values).toHaveLength(held.length);
               for (let gone = each.key; gone < each.key + each.length; gone += 1) latest.delete(gone);
             } else if (each.kind === 'set') {
               const block = { serial: (serial += 1), weight: each.weight };

@@ -22,7 +22,10 @@ const farApart = (from: number): number[] =>
   Array.from({ length: (ROWS - from) / APART }, (_, at) => from + at * APART + 7);
 
 /** A handle on a store of many blocks, whose cache is full of the first rows. */
-async function newScene(place: 'local' | 'far' | 'far, cached on disk' | 'far, the disk is broken') {
+async function newScene(
+  place: 'local' | 'far' | 'far, cached on disk' | 'far, the disk is broken',
+  cacheBytes = CACHE_BYTES,
+) {
   const backends = newBackends();
   const writer = await open('memory:', { ...quiet, ...backends });
   const rows = Array.from({ length: ROWS }, (_, row) => row);
@@ -37,7 +40,7 @@ async function newScene(place: 'local' | 'far' | 'far, cached on disk' | 'far, t
     ...quiet,
     registers: backends.registers,
     objects: { ...backends.objects, isLocal: place === 'local' },
-    cacheBytes: CACHE_BYTES,
+    cacheBytes,
     diskCache: place.includes('disk') ? { directory, bytesMax: 2 ** 25 } : undefined,
   });
   onTestFinished(() => store.close());
@@ -69,6 +72,15 @@ describe('rows that are read once', () => {
     // A key that begins a block is looked for in the one before as well.
     expect(cost.kept).toBeLessThan(rows.length / 10);
     expect(cost.gets).toBeLessThanOrEqual(1.1 * gets);
+  });
+
+  it('do so whatever is left of a budget that has no room for another small block', async () => {
+    for (let cacheBytes = CACHE_BYTES; cacheBytes < CACHE_BYTES + 4096; cacheBytes += 512) {
+      const { costOf, read } = await newScene('local', cacheBytes);
+      expect((await costOf(() => read(rows))).kept, `cacheBytes=${cacheBytes}`).toBeLessThan(
+        rows.length / 10,
+      );
+    }
   });
 
   it('are kept where to ask again takes a request', async () => {

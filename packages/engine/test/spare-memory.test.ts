@@ -1,5 +1,6 @@
 /** Blocks that are read for one row pass through memory that is used again. */
 
+import { randomBytes } from 'node:crypto';
 import { fileObjectStore, type ObjectStore } from '@clortho/object-store';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SpareMemory } from '../src/cache/spare-memory.ts';
@@ -30,6 +31,36 @@ it('few pieces are kept, and none that is large', () => {
   };
   expect([keptOf(100), keptOf(65_537)]).toEqual([64, 0]);
 });
+
+it('what is large is freed when it comes back, if it is from here', () => {
+  const spare = new SpareMemory();
+  const both = [spare.allocate(65_537), new Uint8Array(65_537)];
+  for (const bytes of both) spare.release(bytes);
+  expect(both.map(({ length }) => length)).toEqual([0, 65_537]);
+});
+
+it.each([
+  { codec: 'lz4', valueBytes: 1000 },
+  { codec: 'none', valueBytes: 1000 },
+  { codec: 'none', valueBytes: 600_000 },
+] as const)(
+  'what blocks are loaded from is freed unless they are views of it: $codec, $valueBytes',
+  async (row) => {
+    const url = `file:${await temporaryDirectory()}`;
+    const options: OpenOptions = { compaction: 'manual', families: { default: { codec: row.codec } } };
+    const values = Array.from({ length: 1_200_000 / row.valueBytes }, () => randomBytes(row.valueBytes));
+    {
+      await using writer = await open(url, options);
+      await writer.write(values.map((value, at) => ({ type: 'put', key: `key/${at}`, value })));
+    }
+    await using store = await open(url, options);
+    const release = vi.spyOn(SpareMemory.prototype, 'release');
+    onTestFinished(() => release.mockRestore());
+    await store.warm();
+    expect(release.mock.calls.some(([{ length }]) => length === 0)).toBe(row.valueBytes === 1000);
+    expect(values.every((value, at) => value.equals(store.peek(`key/${at}`) as Uint8Array))).toBe(true);
+  },
+);
 
 const ROWS = Array.from({ length: 4000 }, (_, row) => (row * 1237) % 4000);
 const valueOf = (row: number): string => `${row} `.repeat(row % 10 === 0 ? 400 : 30);

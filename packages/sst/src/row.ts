@@ -36,7 +36,7 @@ export interface RangeDelete {
   readonly timestamp: number;
 }
 
-/** What a position shows: views into bytes that stay valid as long as they are referenced (blocks are immutable). */
+/** What a position shows: views into bytes that stay valid as long as they are referenced (blocks are immutable), unless the owner of a cache calls `Block.free`. */
 export interface RowPosition {
   /** The key is `keyBytes[keyStart, keyEnd)`, contiguous. */
   readonly keyBytes: Uint8Array;

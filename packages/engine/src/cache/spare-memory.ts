@@ -6,10 +6,10 @@
  * - A piece serves one read at a time. One that is not given back is garbage like any other.
  * - At most `PIECES_MAX` wait to be used again.
  */
-import { unfilledMemory } from '@clortho/base';
+import { freeMemory, unfilledMemory } from '@clortho/base';
 
-/** A larger block has memory of its own. */
-const PIECE_BYTES_MAX = 64 * 1024;
+/** More has memory of its own, which is freed when it is given back. */
+export const PIECE_BYTES_MAX: number = 64 * 1024;
 /** As many as one `getMany` loads at a time. */
 const PIECES_MAX = 64;
 
@@ -20,17 +20,22 @@ export class SpareMemory {
 
   /** Returns so many bytes, which are not zeroed. */
   readonly allocate = (bytes: number): Uint8Array => {
-    if (bytes > PIECE_BYTES_MAX) return new Uint8Array(unfilledMemory(bytes));
-    let piece = this.#pieces.pop();
-    // Blocks differ little in size: soon any piece will do for any of them.
-    if (piece === undefined || piece.byteLength < bytes)
-      piece = unfilledMemory(2 ** (32 - Math.clz32(bytes)));
+    const piece = bytes > PIECE_BYTES_MAX ? unfilledMemory(bytes) : this.#pieceFor(bytes);
     this.#lent.add(piece);
     return new Uint8Array(piece, 0, bytes);
   };
 
   /** Takes back bytes that nobody looks at any more, if they are from here. */
-  release({ buffer }: Uint8Array): void {
-    if (this.#lent.delete(buffer) && this.#pieces.length < PIECES_MAX) this.#pieces.push(buffer);
+  release(bytes: Uint8Array): void {
+    if (!this.#lent.delete(bytes.buffer)) return;
+    if (bytes.length > PIECE_BYTES_MAX) freeMemory(bytes);
+    else if (this.#pieces.length < PIECES_MAX) this.#pieces.push(bytes.buffer);
+  }
+
+  #pieceFor(bytes: number): ArrayBufferLike {
+    const piece = this.#pieces.pop();
+    // Blocks differ little in size: soon any piece will do for any of them.
+    const fits = piece !== undefined && piece.byteLength >= bytes;
+    return fits ? piece : unfilledMemory(2 ** (32 - Math.clz32(bytes)));
   }
 }

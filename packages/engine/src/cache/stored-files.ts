@@ -26,7 +26,7 @@ import { closedError } from '../closed-error.ts';
 import { finishesWithin } from '../finishes-within.ts';
 import type { StoreEvent } from '../options.ts';
 import { ForgottenFiles } from './forgotten-files.ts';
-import { SpareMemory } from './spare-memory.ts';
+import { PIECE_BYTES_MAX, SpareMemory } from './spare-memory.ts';
 
 /** Which object, and how long it is; or the content, if there is no object. */
 export type StoredFile = Pick<FileEntry, 'id' | 'bytes' | 'content'>;
@@ -157,7 +157,10 @@ export class StoredFiles {
     if (file.content !== undefined) return file.content.subarray(offset, offset + length);
     const disk = this.#diskFor(file);
     const lane = isBulk ? BULK_LANE : undefined;
-    const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted, { lane });
+    // A reader may keep what it is given: a piece would be more than that.
+    const isLent = length > PIECE_BYTES_MAX && disk === undefined && this.#context.isOwn === true;
+    const options = { lane, allocate: isLent ? this.#spare.allocate : undefined };
+    const fetch: FetchRange = (from, bytes, wanted) => this.#get(file.id, from, bytes, wanted, options);
     this.#reads += 1;
     try {
       return await (disk === undefined
@@ -196,7 +199,7 @@ export class StoredFiles {
     return objects.peek?.(objectKey(file.id), offset, length, allocate);
   }
 
-  /** Hears that nobody looks at what {@link readNear} or {@link peek} returned any more. */
+  /** Hears that nobody looks at what {@link read}, {@link readNear} or {@link peek} returned any more. */
   done(bytes: Uint8Array): void {
     this.#spare.release(bytes);
   }

@@ -27,6 +27,7 @@ import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
 import { OPENINGS_AHEAD_MAX } from '../cache/openings.ts';
+import type { Epoch } from '../cache/retired-blocks.ts';
 import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { EarlySeeks } from './early-seeks.ts';
@@ -86,6 +87,7 @@ export class Lookup {
   readonly #group = new VersionGroup();
   readonly #hash: Hash64 = { low: 0, high: 0 };
   #target: LookupTarget | undefined;
+  #epoch: Epoch | undefined;
   #key: Uint8Array = EMPTY_BYTES;
   /** What began later does not matter. */
   #latest = 0;
@@ -153,6 +155,7 @@ export class Lookup {
       this.#hash.high = hash.high;
     }
     this.#target = target;
+    this.#epoch = target.tables.blocks.retired.enter();
     this.#latest = Math.min(target.time.asOf, writtenUpTo);
     this.#floor = expiredFloor(target.family, target.time);
     this.#hasAskedRangeDeletes = false;
@@ -251,6 +254,8 @@ export class Lookup {
     this.#file = undefined;
     this.#opening = undefined;
     this.#opened = undefined;
+    if (this.#epoch !== undefined) this.#open().tables.blocks.retired.leave(this.#epoch);
+    this.#epoch = undefined;
     this.#target = undefined;
     this.#tier = NO_FILES;
     this.#key = EMPTY_BYTES;

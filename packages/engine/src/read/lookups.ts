@@ -249,6 +249,7 @@ export class Lookups<T> {
 
   #end(running: Running, value: T | undefined): void {
     this.#values[running.place] = value;
+    running.lookup.end();
     this.#spare.push(running);
   }
 }

@@ -26,6 +26,7 @@ import {
 import { NO_FILES, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { BLOCKED, END, ROW, type Step } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
+import type { Epoch } from '../cache/retired-blocks.ts';
 import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { finishesWithin } from '../finishes-within.ts';
@@ -123,6 +124,8 @@ export class RangeScan {
   #isTakenSingly = false;
   #view: StoreView;
   #hasEntered = false;
+  /** Until it is closed: rows that were gathered are references to blocks. */
+  #epoch: Epoch | undefined;
   #rest: KeyInterval;
   /** Rows that may still be returned. */
   #left: number;
@@ -166,6 +169,7 @@ export class RangeScan {
     this.#rest = range;
     this.#left = limit ?? Number.POSITIVE_INFINITY;
     this.#rowsMax = Math.min(limit ?? FIRST_ROWS, CHUNK_ROWS);
+    this.#epoch = context.tables.blocks.retired.enter();
   }
 
   /**
@@ -196,7 +200,7 @@ export class RangeScan {
     this.#rows.clear();
     this.#matching?.clear();
     if (this.#loading !== undefined) return this.#closeAfter(this.#loading);
-    this.#leaveView();
+    this.#leave();
     return undefined;
   }
 
@@ -211,7 +215,7 @@ export class RangeScan {
       // What it came to matters to nobody any more.
       await loading.catch(() => undefined);
       this.#loading = undefined;
-      this.#leaveView();
+      this.#leave();
     };
     await finishesWithin(this.#context.clock, LEAVE_MS, leave());
   }
@@ -441,6 +445,12 @@ export class RangeScan {
     this.#leaveShard();
     if (this.#hasEntered) this.#context.source.scanned?.leave(this.#view);
     this.#hasEntered = false;
+  }
+
+  #leave(): void {
+    this.#leaveView();
+    if (this.#epoch !== undefined) this.#context.tables.blocks.retired.leave(this.#epoch);
+    this.#epoch = undefined;
   }
 
   #positionAt(index: number): number {

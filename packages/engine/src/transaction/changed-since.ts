@@ -120,6 +120,7 @@ async function hasLaterRow(tables: Tables, file: FileEntry, question: Question):
     upper: interval.end,
     needed: isHistory ? { endsAbove: since } : { above: since },
   });
+  const epoch = tables.blocks.retired.enter();
   try {
     for (let step = cursor.seekFirst(); step !== END; step = cursor.next()) {
       while (step === BLOCKED) step = await cursor.load(signal);
@@ -129,5 +130,6 @@ async function hasLaterRow(tables: Tables, file: FileEntry, question: Question):
     return false;
   } finally {
     cursor.release();
+    tables.blocks.retired.leave(epoch);
   }
 }

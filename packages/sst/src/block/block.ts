@@ -2,14 +2,14 @@
  * A decoded block: rows as columns in memory, made once when the block is loaded, then only read.
  *
  *     key bytes   [k0 k1 k2 ...]                 expanded, contiguous: compared in place
- *     value bytes [.. v0 v1 ...]                 wherever the codec put them
+ *     value bytes [.. v0 v1 ...]                 wherever the codec put them, or behind the keys
  *     row table   [w0 k0 v0  w1 k1 v1  ...]      of each row: the window of its key, where key and value start
  *     timestamps, ends, kinds                    an array, or one number for all rows
  *
  * Invariants:
- * - Immutable: views of its arrays stay valid for as long as they are referenced, whatever the cache does.
+ * - Immutable: views of its arrays stay valid for as long as they are referenced, whatever the cache does; only its owner may {@link Block.free} it.
  */
-import { fetched, WORDS_BYTES_MAX, writeBytes, writeWords } from '@clortho/base';
+import { fetched, freeMemory, WORDS_BYTES_MAX, writeBytes, writeWords } from '@clortho/base';
 import type { Integers } from '../column/integers.ts';
 import { type Keys, keysWeight, ROW_TABLE } from '../column/keys.ts';
 import { countBefore, countShortOf, hasKeyAt, likelyRowOf } from '../column/search-keys.ts';
@@ -17,11 +17,16 @@ import { NEVER, PUT, type RowKind } from '../row.ts';
 
 const { KEY_START, ROW_NUMBERS, VALUE_START } = ROW_TABLE;
 
-/** What a cached block costs besides the elements of its arrays, roughly: 900 bytes of V8's heap, and what V8 and the allocator note of two buffers. */
+/** What a cached block costs besides the elements of its arrays, roughly: 900 bytes of V8's heap, and what V8 and the allocator note of its memory. */
 const OVERHEAD_BYTES = 1280;
 
 /** So many rows of the row table fit into a line of the processor's cache, and more timestamps. */
 const LINE_ROWS = 5;
+
+/** Returns about what a block of so many bytes and rows will weigh once it is decoded: but for what its keys and timestamps grow by. */
+export function expectedWeightOf(rawBytes: number, rows: number): number {
+  return OVERHEAD_BYTES + rawBytes + rows * ROW_NUMBERS * Uint32Array.BYTES_PER_ELEMENT;
+}
 
 /** Rows as columns to write to: row i has the key `keyBytes[keyStarts[i], keyStarts[i + 1])`, the value likewise, and `timestamps[i]`. */
 export interface RowColumns {
@@ -59,8 +64,12 @@ export class Block implements Keys {
   readonly #kind: RowKind;
   /** Whether all rows are puts without an end, each of a key of its own: as most blocks of most files. */
   readonly #isPlain: boolean;
+  readonly #isCompact: boolean;
 
-  /** Takes ownership of decoded columns of equal length; the row table of the keys has the starts of the values. `isDistinct`: no key has two rows. */
+  /**
+   * Takes ownership of decoded columns of equal length; the row table of the keys has the starts of the values. `isDistinct`: no key has two rows.
+   * `isCompact`: they lie in one piece of memory, and nothing else does.
+   */
   constructor(
     keys: Keys,
     isDistinct: boolean,
@@ -68,7 +77,9 @@ export class Block implements Keys {
     ends: Integers,
     kinds: Integers,
     valueBytes: Uint8Array,
+    isCompact = false,
   ) {
+    this.#isCompact = isCompact;
     this.rows = keys.rows;
     this.shared = keys.shared;
     this.table = keys.table;
@@ -92,6 +103,14 @@ export class Block implements Keys {
       (timestamps.values?.byteLength ?? 0) +
       (ends.values?.byteLength ?? 0) +
       (this.#kinds?.byteLength ?? 0);
+  }
+
+  /**
+   * Gives the memory of a block that was decoded for a cache back at once; V8 would with a full collection. It is for whoever knows that no
+   * cache, cursor or row has the block any more: all views of it are empty afterwards. Large blocks, whose values were not copied, stay as they are.
+   */
+  free(): void {
+    if (this.#isCompact) freeMemory(this.keyBytes);
   }
 
   /** Returns where the key of a row starts in `keyBytes`; for `rows`, where the last one ends. */

@@ -11,6 +11,7 @@
  * Invariants:
  * - What was reserved is never given to anybody else.
  */
+import type { KeyPlace } from '../column/keys.ts';
 
 const CHUNK_BYTES = 1024 * 1024;
 
@@ -46,6 +47,14 @@ export class WorkMemory {
     const bytes = Float64Array.BYTES_PER_ELEMENT;
     const start = this.reserve(count * bytes, bytes);
     return new Float64Array(this.bytes.buffer, start, count);
+  }
+
+  /** Makes room for a row table and the keys behind it. */
+  keys(tableBytes: number, keyBytes: number): KeyPlace {
+    const word = Uint32Array.BYTES_PER_ELEMENT;
+    const at = this.reserve(tableBytes + keyBytes, word);
+    const { bytes } = this;
+    return { table: new Uint32Array(bytes.buffer, at, tableBytes / word), bytes, start: at + tableBytes };
   }
 
   /** Copies `source[from, to)` to {@link bytes} and returns where it is. */

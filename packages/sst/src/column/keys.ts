@@ -22,7 +22,6 @@
  */
 
 import { compareSlices } from '@clortho/base';
-import type { WorkMemory } from '../block/work-memory.ts';
 import { checkAllocation, corruptSection, type Section, takeBytes, takeVarint } from '../section.ts';
 import type { ByteSink } from '../sink.ts';
 import { decodeIntegers, encodeIntegers, type Integers, integerAt } from './integers.ts';
@@ -126,12 +125,27 @@ export function encodeKeys(sink: ByteSink, bytes: Uint8Array, offsets: Int32Arra
   }
 }
 
+/** Memory for a table and keys, and where the keys start there. */
+export interface KeyPlace {
+  readonly table: Uint32Array;
+  readonly bytes: Uint8Array;
+  readonly start: number;
+}
+
+/** Returns memory of zeros for a table and keys of so many bytes. */
+export type PlaceKeys = (tableBytes: number, keyBytes: number) => KeyPlace;
+
 /**
- * Decodes `count` keys of at most `keyBytesMax` bytes each, into `memory` if there is any.
+ * Decodes `count` keys of at most `keyBytesMax` bytes each. `placeOf` is called when the section has been read to their end.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT`, also if the expanded keys exceed the bound of the section.
  */
-export function decodeKeys(section: Section, count: number, keyBytesMax: number, memory?: WorkMemory): Keys {
+export function decodeKeys(
+  section: Section,
+  count: number,
+  keyBytesMax: number,
+  placeOf: PlaceKeys = ownPlace,
+): Keys {
   const bundles = Math.ceil(count / BUNDLE_ROWS);
   const { shared, bundleLengths, suffixLengths } = decodeKeyLengths(section, count, keyBytesMax);
   let stored = shared;
@@ -161,7 +175,7 @@ export function decodeKeys(section: Section, count: number, keyBytesMax: number,
   const tableBytes = numbers * Uint32Array.BYTES_PER_ELEMENT;
   checkAllocation(section, Math.max(tableBytes, expanded));
   const from = takeBytes(section, stored);
-  const place = placeOf(tableBytes, expanded, memory);
+  const place = placeOf(tableBytes, expanded);
   const keys: Keys = {
     rows: count,
     shared: count === 0 ? 0 : shared,
@@ -196,21 +210,11 @@ export function decodeKeyLengths(
 const bundleRoom = (count: number): Float64Array => scratchNumbers(SCRATCH.bundleLengths, count);
 const suffixRoom = (count: number): Float64Array => scratchNumbers(SCRATCH.suffixLengths, count);
 
-/** Returns memory for a table and keys, and where the keys start there. */
-function placeOf(
-  tableBytes: number,
-  keyBytes: number,
-  memory: WorkMemory | undefined,
-): { table: Uint32Array; bytes: Uint8Array; start: number } {
-  if (memory === undefined) {
-    const own = new ArrayBuffer(tableBytes + keyBytes);
-    const table = new Uint32Array(own, 0, tableBytes / Uint32Array.BYTES_PER_ELEMENT);
-    return { table, bytes: new Uint8Array(own, tableBytes, keyBytes), start: 0 };
-  }
-  const numbers = tableBytes / Uint32Array.BYTES_PER_ELEMENT;
-  const tableAt = memory.reserve(tableBytes + keyBytes, Uint32Array.BYTES_PER_ELEMENT);
-  const { bytes } = memory;
-  return { table: new Uint32Array(bytes.buffer, tableAt, numbers), bytes, start: tableAt + tableBytes };
+/** As {@link PlaceKeys}: at the beginning of new memory, which has `moreBytes` behind them. */
+export function ownPlace(tableBytes: number, keyBytes: number, moreBytes = 0): KeyPlace {
+  const own = new ArrayBuffer(tableBytes + keyBytes + moreBytes);
+  const table = new Uint32Array(own, 0, tableBytes / Uint32Array.BYTES_PER_ELEMENT);
+  return { table, bytes: new Uint8Array(own, tableBytes, keyBytes), start: 0 };
 }
 
 /** Expands keys that have `length` bytes each: what all share is copied for all at once. */

@@ -10,6 +10,8 @@ export const SCRATCH = {
   valueLengths: 0,
   bundleLengths: 1,
   suffixLengths: 2,
+  timestamps: 3,
+  ends: 4,
 } as const;
 
 const arrays = Object.values(SCRATCH).map(() => new Float64Array(0));

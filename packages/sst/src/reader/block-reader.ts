@@ -8,15 +8,16 @@
  * - A cached block does not keep alive more memory than it weighs.
  */
 import { abortable, type Blank, blankOf, copyBytes, Flight, throwIfAborted } from '@clortho/base';
-import type { Block } from '../block/block.ts';
-import { decodeBlock } from '../block/decode-block.ts';
+import { type Block, expectedWeightOf } from '../block/block.ts';
+import { decodeBlock, decodeCompactBlock } from '../block/decode-block.ts';
 import { pickVersions } from '../block/pick-versions.ts';
 import type { WorkMemory } from '../block/work-memory.ts';
 import { none } from '../codec/none.ts';
 import { integerAt } from '../column/integers.ts';
-import { codecIdOf, decodeStoredBlock } from '../file/stored-block.ts';
+import { codecIdOf, decodeStoredBlock, ENVELOPE_BYTES } from '../file/stored-block.ts';
 import { BLOCKS_MAX } from '../limits.ts';
 import type { Row } from '../row.ts';
+import type { Section } from '../section.ts';
 import type { BlockCache, CachePlace } from './block-cache.ts';
 import { Bookmarks } from './bookmarks.ts';
 import { checkPlace } from './check-place.ts';
@@ -24,6 +25,9 @@ import { HeldStretches } from './held-stretches.ts';
 import { JoinedReads, type Stretch } from './joined-reads.ts';
 import type { SstSource } from './source.ts';
 import { readExactly, type Tail } from './tail.ts';
+
+/** A larger block is mostly one value: to copy it would save nothing. */
+const COMPACT_BYTES_MAX = 256 * 1024;
 
 /** Where the bytes of a file are: behind a source, or all in memory. */
 export type FileBytes = { readonly source: SstSource } | { readonly whole: Uint8Array };
@@ -143,15 +147,15 @@ export class BlockReader {
   /** Tells whether the cache would take a block that was missed. It remembers that it was asked. */
   isWanted(ordinal: number): boolean {
     if (this.#cache === undefined) return false;
-    const { firstBlock, rawBytes } = this.#tail.index.partitionOf(ordinal);
-    const weight = integerAt(rawBytes, ordinal - firstBlock);
+    const { firstBlock, rawBytes, rows } = this.#tail.index.partitionOf(ordinal);
+    const entry = ordinal - firstBlock;
+    const weight = expectedWeightOf(integerAt(rawBytes, entry), integerAt(rows, entry));
     return this.#cache.admits?.(this.#firstCacheKey + ordinal, weight) !== false;
   }
 
   /** As {@link keep}, of a block as it is stored, and is {@link done} with that. */
   adopt(ordinal: number, stored: Uint8Array): Block {
-    // One that is not compressed would be a view of it.
-    const own = codecIdOf(stored) === none.id ? copyBytes(stored) : stored;
+    const own = this.#wouldBeView(stored) ? copyBytes(stored) : stored;
     const block = this.keep(ordinal, own, this.#tail.index.offsetAt(ordinal));
     this.done(stored);
     return block;
@@ -241,14 +245,17 @@ export class BlockReader {
       for (let next = stop; next < end && index.endAt(next) <= offset + this.readAheadBytesMax; next += 1)
         if (isDue(next)) stop = next + 1;
       const bytes = await this.read(at, stop, signal);
+      let isViewed = false;
       for (; at < stop; at += 1) {
         if (!isDue(at)) continue;
         const block = this.decode(at, bytes, offset);
+        isViewed ||= block.valueBytes.buffer === bytes.buffer;
         if (!claim(block.weight)) return loaded;
         this.#cache.set(this.#firstCacheKey + at, block);
         loaded += index.endAt(at) - index.offsetAt(at);
         await onProgress?.(loaded, at);
       }
+      if (!isViewed) this.done(bytes);
     }
     return loaded;
   }
@@ -322,17 +329,32 @@ export class BlockReader {
     // A plain array also of a `Buffer`, so that all blocks of a process are alike to the optimiser.
     const stored = new Uint8Array(bytes.buffer, bytes.byteOffset + start, length);
     const rawBytes = integerAt(partition.rawBytes, entry);
-    const section = decodeStoredBlock(stored, rawBytes, offset, origin, memory !== undefined);
-    const raw = section.bytes;
-    // An uncompressed block is a view of what was read: of a larger read, keep only the block's part. A cache may hold it for longer than
-    // anybody holds the file.
-    const isHeld = bytes === this.#whole && this.#cache === undefined;
-    const isShared = !passing && raw.buffer === bytes.buffer && !isHeld;
-    const owned =
-      isShared && raw.buffer.byteLength > 2 * raw.length ? { ...section, bytes: copyBytes(raw) } : section;
-    const block = decodeBlock(owned, timestamp, memory);
+    const isCompact = !passing && this.#isCompact(rawBytes);
+    const section = decodeStoredBlock(stored, rawBytes, offset, origin, isCompact || memory !== undefined);
+    const block = isCompact
+      ? decodeCompactBlock(section, timestamp)
+      : decodeBlock(passing ? section : this.#detached(section, bytes), timestamp, memory);
     checkPlace(block, index, ordinal, section);
     return block;
+  }
+
+  /** Tells whether the values of a decoded block would be a view of it as it is stored. */
+  #wouldBeView(stored: Uint8Array): boolean {
+    return codecIdOf(stored) === none.id && !this.#isCompact(stored.length - ENVELOPE_BYTES);
+  }
+
+  #isCompact(rawBytes: number): boolean {
+    return this.#cache !== undefined && rawBytes <= COMPACT_BYTES_MAX;
+  }
+
+  /** An uncompressed block is a view of what was `read`: of a larger read, keeps only its part. A cache may hold it for longer than anybody holds the file. */
+  #detached(section: Section, read: Uint8Array): Section {
+    const raw = section.bytes;
+    const isHeld = read === this.#whole && this.#cache === undefined;
+    const isShared = raw.buffer === read.buffer && !isHeld;
+    return isShared && raw.buffer.byteLength > 2 * raw.length
+      ? { ...section, bytes: copyBytes(raw) }
+      : section;
   }
 
   async #fetch(ordinal: number, signal: AbortSignal | undefined, isBulk: boolean): Promise<Block> {
@@ -346,8 +368,9 @@ export class BlockReader {
     const { first, end, bytes } = await this.#joined.stretchWith(ordinal, signal, isBulk);
     const offset = index.offsetAt(ordinal);
     if (end === first + 1) return this.decode(ordinal, bytes, offset);
-    // A block that is not compressed would keep its neighbours alive.
     const start = offset - index.offsetAt(first);
-    return this.decode(ordinal, copyBytes(bytes, start, start + index.endAt(ordinal) - offset), offset);
+    const stored = bytes.subarray(start, start + index.endAt(ordinal) - offset);
+    // A view would keep its neighbours alive.
+    return this.decode(ordinal, this.#wouldBeView(stored) ? copyBytes(stored) : stored, offset);
   }
 }

@@ -379,7 +379,7 @@ export class SstCursor implements BlockCursor {
   }
 
   /**
-   * Gives the cursor back: it must not be used afterwards, nor released again. What its positions showed stays valid. A load that is
+   * Gives the cursor back: it must not be used afterwards, nor released again. What its positions showed stays as valid as it was. A load that is
    * under way fails with `CLORTHO_CLOSED`.
    */
   release(): void {

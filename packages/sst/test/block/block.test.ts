@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Block } from '../../src/block/block.ts';
 import { BlockBuilder } from '../../src/block/block-builder.ts';
-import { decodeBlock } from '../../src/block/decode-block.ts';
+import { decodeBlock, decodeCompactBlock } from '../../src/block/decode-block.ts';
 import { DELETE, MERGE, NEVER, PUT, type RowKind } from '../../src/row.ts';
 import { ByteSink } from '../../src/sink.ts';
 import { sectionOf } from '../support/section.ts';
@@ -40,14 +40,48 @@ const rowsArbitrary = fc
   )
   .map((rows) => rows.toSorted(order));
 
-function blockOf(rows: readonly Row[]): Block {
+function bytesOf(rows: readonly Row[]): Uint8Array {
   const builder = new BlockBuilder();
   for (const { key, timestamp, end, kind, value } of rows)
     builder.push(key, 0, key.length, timestamp, end, kind, value, 0, value.length);
   const sink = new ByteSink();
   builder.encode(sink);
-  return decodeBlock(sectionOf(sink.view().slice()), undefined);
+  return sink.view().slice();
 }
+
+function blockOf(rows: readonly Row[]): Block {
+  return decodeBlock(sectionOf(bytesOf(rows)), undefined);
+}
+
+function rowsOf(block: Block): Row[] {
+  return Array.from({ length: block.rows }, (_, row) => ({
+    key: block.keyBytes.slice(block.keyStartAt(row), block.keyStartAt(row + 1)),
+    value: block.valueBytes.slice(block.valueStartAt(row), block.valueStartAt(row + 1)),
+    timestamp: block.timestampAt(row),
+    end: block.endAt(row),
+    kind: block.kindAt(row),
+  }));
+}
+
+it('a compact block has its rows in memory of its own, which it weighs; no other is freed', async () => {
+  await fc.assert(
+    fc.property(rowsArbitrary, rowsArbitrary, fc.boolean(), (given, next, hasValues) => {
+      const rows = hasValues ? given : given.map((row) => ({ ...row, value: new Uint8Array(0) }));
+      const bytes = bytesOf(rows);
+      const [block, plain] = [decodeCompactBlock(sectionOf(bytes), undefined), blockOf(rows)];
+      bytes.fill(0xff);
+      decodeCompactBlock(sectionOf(bytesOf(next)), undefined);
+      expect(rowsOf(block)).toEqual(rows);
+      for (const { key } of rows) expect(block.find(key)).toBe(plain.find(key));
+      expect(block.weight).toBeGreaterThan(block.keyBytes.buffer.byteLength);
+      block.free();
+      plain.free();
+      expect([block.table.length, block.keyBytes.length, block.valueBytes.length]).toEqual([0, 0, 0]);
+      expect(rowsOf(plain)).toEqual(rows);
+    }),
+    { numRuns: 1000 },
+  );
+});
 
 it('lone puts are visible puts that no version follows; of puts of distinct keys without an end, all of them', async () => {
   const times = fc.constantFrom(0, 2, 4, 5, NEVER);

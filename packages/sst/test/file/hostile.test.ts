@@ -1,8 +1,9 @@
 import { allSteps, ClorthoError, isClorthoError } from '@clortho/base';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Block } from '../../src/block/block.ts';
 import { BlockBuilder } from '../../src/block/block-builder.ts';
-import { decodeBlock } from '../../src/block/decode-block.ts';
+import { decodeBlock, decodeCompactBlock } from '../../src/block/decode-block.ts';
 import { decodeIndexPartition, encodeIndexPartition } from '../../src/block-index/index-partition.ts';
 import { decodePartitionTable, encodePartitionTable } from '../../src/block-index/partition-table.ts';
 import { isPlainMsgpack } from '../../src/file/plain-msgpack.ts';
@@ -87,8 +88,7 @@ function filterBytes(family: 'split-block-bloom' | 'bloom-filters' | 'binary-fus
   });
 }
 
-function readBlock(section: Section): void {
-  const decoded = decodeBlock(section, undefined);
+function readBlock(decoded: Block): void {
   for (let row = 0; row < decoded.rows; row += 1) {
     if (decoded.keyStartAt(row + 1) > decoded.keyBytes.length) throw new RangeError('key out of bounds');
     if (decoded.valueStartAt(row + 1) > decoded.valueBytes.length)
@@ -100,7 +100,8 @@ function readBlock(section: Section): void {
 }
 
 const decoders: [name: string, bytes: Uint8Array, decode: (section: Section) => unknown][] = [
-  ['block', block, readBlock],
+  ['block', block, (section) => readBlock(decodeBlock(section, undefined))],
+  ['block for a cache', block, (section) => readBlock(decodeCompactBlock(section, undefined))],
   [
     'index',
     index,

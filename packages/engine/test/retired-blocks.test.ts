@@ -1,0 +1,169 @@
+/** The blocks of merged files are freed at once, and never under a read. */
+import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import type { Block } from '@clortho/sst';
+import * as fc from 'fast-check';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { type Epoch, RetiredBlocks } from '../src/cache/retired-blocks.ts';
+import { type OpenOptions, open, type Store } from '../src/index.ts';
+import { rowsOf, text, versionsOf } from './support/answers.ts';
+import { hookedObjects, newBackends, newGate } from './support/backends.ts';
+
+/** Stands for a block. */
+class Freeable {
+  frees = 0;
+
+  free(): void {
+    this.frees += 1;
+  }
+}
+
+/** Returns so many blocks that were retired together: whoever has the list keeps it from being collected. */
+function retire(retired: RetiredBlocks, count = 1): Freeable[] {
+  const blocks = Array.from({ length: count }, () => new Freeable());
+  retired.add(blocks as unknown as Block[]);
+  return blocks;
+}
+
+function freedOf(blocks: readonly Freeable[]): number {
+  return blocks.reduce((sum, { frees }) => sum + frees, 0);
+}
+
+describe('epochs', () => {
+  it('a block is freed once, when all have left that had entered before it was retired, and not within a call', async () => {
+    const step = fc.tuple(fc.constantFrom('enter', 'leave', 'retire', 'wait'), fc.nat());
+    await fc.assert(
+      fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), async (steps) => {
+        const retired = new RetiredBlocks();
+        const reads: { readonly epoch: Epoch }[] = [];
+        const files: { readonly blocks: Freeable[]; readonly holders: readonly object[] }[] = [];
+        const frees = (): number[] => files.map(({ blocks }) => freedOf(blocks));
+        for (const [kind, number] of steps) {
+          if (kind === 'retire') files.push({ blocks: retire(retired), holders: [...reads] });
+          const before = frees();
+          if (kind === 'retire') expect(before.at(-1)).toBe(0);
+          if (kind === 'enter') reads.push({ epoch: retired.enter() });
+          if (kind === 'leave')
+            for (const { epoch } of reads.splice(number % reads.length, 1)) retired.leave(epoch);
+          expect(frees()).toEqual(before);
+          if (kind !== 'wait') continue;
+          await Promise.resolve();
+          const isHeld = ({ holders }: (typeof files)[number]) =>
+            reads.some((read) => holders.includes(read));
+          expect(frees()).toEqual(files.map((file) => (isHeld(file) ? 0 : 1)));
+        }
+      }),
+      { numRuns: 1000 },
+    );
+  });
+
+  it('few files wait, and few blocks are freed in one turn', async () => {
+    const retired = new RetiredBlocks();
+    const epoch = retired.enter();
+    const files = Array.from({ length: 300 }, () => retire(retired));
+    retired.leave(epoch);
+    await setImmediate();
+    expect([freedOf(files.slice(0, 44).flat()), freedOf(files.slice(44).flat())]).toEqual([0, 256]);
+    const large = [retire(retired, 2000), retire(retired, 2000)];
+    await setImmediate();
+    expect(large.map(freedOf)).toEqual([2000, 48]);
+  });
+
+  it('a read that is dropped keeps no block alive, and counts until it is collected', async () => {
+    setFlagsFromString('--expose-gc');
+    const collect = runInNewContext('gc') as () => void;
+    const retired = new RetiredBlocks();
+    const reads = [retired.enter()];
+    const dead = new WeakRef(retire(retired)[0] as Freeable);
+    const kept = retire(retired);
+    await setImmediate();
+    collect();
+    await setImmediate();
+    expect([dead.deref(), freedOf(kept)]).toEqual([undefined, 0]);
+    reads.pop();
+    for (let round = 0; round < 100 && freedOf(kept) === 0; round += 1) {
+      collect();
+      await setImmediate();
+    }
+    expect(freedOf(kept)).toBe(1);
+  });
+});
+
+const KEYS = Array.from({ length: 24 }, (_, number) => `key${String(number).padStart(2, '0')}`);
+const RUNS = ['a', 'b', 'c'];
+const operandOf = (key: string, run: string): string => `${key}${run.repeat(30)}`;
+
+const options: OpenOptions = {
+  compaction: 'manual',
+  refreshMs: 1e9,
+  time: 'external',
+  tuning: { threads: 0, blockBytes: 256, headFileBytes: 0 },
+  families: { default: { merge: 'append', retention: { keepMs: 1e9 } } },
+};
+
+/** Is called by a read where its consumer may take its time. */
+type Dawdle = () => Promise<void> | undefined;
+
+async function* dawdling<T>(items: AsyncIterable<T>, dawdle: Dawdle): AsyncGenerator<T> {
+  for await (const item of items) {
+    yield item;
+    await dawdle();
+  }
+}
+
+const reads: Record<string, (store: Store, dawdle: Dawdle) => Promise<unknown>> = {
+  get: async (store) => text(await store.get('key10')),
+  getMany: async (store) => (await store.getMany(KEYS)).map(text),
+  scan: (store, dawdle) => rowsOf(dawdling(store.scan(), dawdle)),
+  'scan to its limit': (store, dawdle) => rowsOf(dawdling(store.scan({ limit: 3 }), dawdle)),
+  'scan backwards': (store, dawdle) => rowsOf(dawdling(store.scan({ reverse: true }), dawdle)),
+  history: (store, dawdle) => versionsOf(dawdling(store.history('key10'), dawdle)),
+};
+
+describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the kind $kind', ({ kind }) => {
+  it.each(Object.entries(reads))('%s answers the same wherever a merge overtakes it', async (_, read) => {
+    const add = vi.spyOn(RetiredBlocks.prototype, 'add');
+    onTestFinished(() => add.mockRestore());
+
+    /** Merges all files while the read waits for the so-manieth time, for a request or its consumer; afterwards if it never does. */
+    const overtaken = async (waits: number): Promise<{ answer: unknown; hasWaited: boolean }> => {
+      const backends = newBackends();
+      {
+        await using writer = await open('memory:', { ...options, ...backends });
+        for (const [at, run] of RUNS.entries()) {
+          const entries = KEYS.map((key) => ({ type: kind, key, value: operandOf(key, run) }));
+          await writer.write(entries, { timestamp: at + 1 });
+        }
+      }
+      const gate = newGate();
+      let left = -1;
+      const wait: Dawdle = () => (left-- === 0 ? gate.wait() : undefined);
+      const objects = hookedObjects(backends.objects, async (call) => (call === 'get' ? wait() : undefined));
+      await using store = await open('memory:', { ...options, ...backends, objects });
+      add.mockClear();
+      left = waits;
+      const reading = read(store, wait);
+      const hasWaited = await Promise.race([gate.reached.then(() => true), reading.then(() => false)]);
+      left = -1;
+      await setImmediate();
+      await store.compact();
+      await setImmediate();
+      gate.open();
+      const answer = await reading;
+      await setImmediate();
+      // The read has left its epoch.
+      const blocks = add.mock.calls.flatMap(([some]) => some);
+      expect(blocks.filter(({ keyBytes }) => keyBytes.length > 0)).toEqual([]);
+      expect(hasWaited || blocks.length > 0).toBe(true);
+      return { answer, hasWaited };
+    };
+
+    const { answer } = await overtaken(Number.POSITIVE_INFINITY);
+    for (let waits = 0, hasWaited = true; hasWaited; waits += 1) {
+      const outcome = await overtaken(waits);
+      expect(outcome.answer, `waits=${waits}`).toEqual(answer);
+      hasWaited = outcome.hasWaited;
+    }
+  });
+});
