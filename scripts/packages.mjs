@@ -208,7 +208,7 @@ async function installAlone() {
   const lines = Object.entries(settings).map(([name, value]) => `${name}: ${JSON.stringify(value)}\n`);
   writeFileSync(join(workshop, 'alone', 'pnpm-workspace.yaml'), lines.join(''));
   // No scripts: an example must run with what the tarballs hold.
-  const options = ['--ignore-scripts', '--prefer-offline', '--no-frozen-lockfile', '--reporter=append-only'];
+  const options = ['--ignore-scripts', '--no-frozen-lockfile', '--reporter=append-only'];
   await execute('pnpm', ['install', ...options], { cwd: join(workshop, 'alone') });
 }
 
@@ -219,7 +219,8 @@ async function installTogether() {
     project,
     Object.fromEntries([...packages].map(([name, { tarball }]) => [name, `file:${tarball}`])),
   );
-  const quiet = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline', '--loglevel=error'];
+  // Not `--prefer-offline`: npm would believe a cached list of versions, however old, and miss those that a newer dependency needs.
+  const quiet = ['--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
   await execute('npm', ['install', ...quiet], { cwd: project });
   return 'npm installs them';
 }
