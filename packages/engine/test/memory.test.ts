@@ -43,16 +43,23 @@ describe('the memory of batches', () => {
 
 describe('a whole file that is forgotten', () => {
   it.each([
-    ['is freed', true, () => undefined, true],
-    ['stays if others have its bytes', false, () => undefined, false],
-    ['stays if it was read', true, (file: OpenFile) => file.sst(), false],
-  ])('%s', async (_, isOwn, use, isFreed) => {
+    ['is freed', true, () => undefined, true, false],
+    ['stays if others have its bytes', false, () => undefined, false, false],
+    ['is to be freed later if it was read', true, (file: OpenFile) => file.sst(), false, true],
+    [
+      'stays for good if it was read, and others have its bytes',
+      false,
+      (file: OpenFile) => file.sst(),
+      false,
+      false,
+    ],
+  ])('%s', async (_, isOwn, use, isFreed, isLater) => {
     const { bytes, summary } = encodeBatch([
       { key: encodeUtf8('a'), timestamp: 1, kind: PUT, value: noise(1, 50_000) },
     ]);
     const file = OpenFile.ofWhole(bytes, summary, isOwn, () => Sst.openBytes(bytes));
     use(file);
-    file.forget();
+    expect(file.forget()).toBe(isLater);
     expect(bytes.length === 0).toBe(isFreed);
   });
 

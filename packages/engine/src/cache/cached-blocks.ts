@@ -5,7 +5,6 @@ import type { Block } from '@clortho/sst';
 import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balance.ts';
 import type { FileNumbers } from './file-numbers.ts';
 import { HashIndex } from './hash-index.ts';
-import { RetiredBlocks } from './retired-blocks.ts';
 
 /** The part of the memory that readers may fill between two steps of a succession, … */
 const TIGHT_FRACTION = 1 / 64;
@@ -21,8 +20,6 @@ export class CachedBlocks implements Shareholder {
   readonly curve: MissCurve;
   /** Where rows lie in them. */
   readonly index: HashIndex;
-  /** Those of forgotten files: who holds a block while others run enters an epoch here. */
-  readonly retired: RetiredBlocks = new RetiredBlocks();
   readonly #cacheBytes: number;
   readonly #numbers: FileNumbers;
 
@@ -115,10 +112,10 @@ export class CachedBlocks implements Shareholder {
     if (block !== undefined) this.index.offer(id, block);
   }
 
-  /** Lets go of those of a file that has had this number. */
-  forget({ id, blocks }: FileEntry, number: number): void {
+  /** Lets go of those of a file that has had this number, and returns them: they are yet to be retired. */
+  forget({ id, blocks }: FileEntry, number: number): Block[] {
     this.index.places.forget(id);
-    this.retired.add(this.cache.deleteRange(number, number + blocks));
+    return this.cache.deleteRange(number, number + blocks);
   }
 
   /** Lets go of all. */

@@ -49,10 +49,11 @@ export class FileReaders {
     return copyBytes(await this.#sourceOf(file).read(0, file.bytes, signal));
   }
 
-  /** Returns what makes a reader that has views of `bytes` for good. */
-  ofWhole(file: FileEntry, number: number, bytes: Uint8Array): () => Sst {
+  /** Returns what makes a reader that has views of `bytes` for good, or else borrows them until its loan is ended. */
+  ofWhole(file: FileEntry, number: number, bytes: Uint8Array): (isLent: boolean) => Sst {
     const options = this.#options(file, number);
-    return () => Sst.openBytes(bytes, options);
+    return (isLent) =>
+      isLent ? Sst.openLent(bytes, this.#sourceOf(file), options) : Sst.openBytes(bytes, options);
   }
 
   /** Returns a reader that reads from `bytes` until they are released. */

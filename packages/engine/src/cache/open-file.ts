@@ -2,7 +2,7 @@
  * A file that is open: its tail, or all its bytes where it is small and was written here.
  *
  * Invariants:
- * - The memory of a whole file is freed only if nobody can have a view of it: it is the file's alone, was never read, and is not being copied.
+ * - The memory of a whole file is freed only if nobody can have a view of it: it is the file's alone, is only lent to its reader, and is not being copied.
  */
 import { copyInTurns, freeMemory, type Pace } from '@clortho/base';
 import { OPEN_FILE_BYTES, type Sst, type SstSummary } from '@clortho/sst';
@@ -15,6 +15,7 @@ const BLOCK_ENTRY_BYTES = 100;
 const FREED_BYTES_MIN = 32 * 1024;
 
 type TailSize = Pick<SstSummary, 'tailBytes' | 'blocks'>;
+type Open = (isLent: boolean) => Sst;
 
 /** Returns about how much memory a file will take once it is open, besides its blocks. */
 export function tailWeightOf({ tailBytes, blocks }: TailSize): number {
@@ -26,13 +27,13 @@ export class OpenFile {
   readonly weight: number;
   /** Uses earn it no place: whole files of a log that were read when they were new would keep out all that are newer. */
   isPassing = false;
-  readonly #open: () => Sst;
+  readonly #open: Open;
   readonly #whole: Uint8Array | undefined;
   #sst: Sst | undefined;
   #isOwn = false;
   #copies = 0;
 
-  private constructor(open: () => Sst, whole: Uint8Array | undefined, weight: number) {
+  private constructor(open: Open, whole: Uint8Array | undefined, weight: number) {
     this.#open = open;
     this.#whole = whole;
     this.weight = weight;
@@ -49,7 +50,7 @@ export class OpenFile {
    * Returns a file that is decoded when it is first read: most are merged before anybody has looked into them. `isOwn` tells that
    * nobody else looks at the memory behind `whole` any more.
    */
-  static ofWhole(whole: Uint8Array, size: TailSize, isOwn: boolean, open: () => Sst): OpenFile {
+  static ofWhole(whole: Uint8Array, size: TailSize, isOwn: boolean, open: Open): OpenFile {
     // A merge hands over memory of which up to a half is not used. What is smaller shares its memory with others.
     const held = Math.min(whole.buffer.byteLength, 2 * whole.length);
     const file = new OpenFile(open, whole, held + tailWeightOf(size));
@@ -69,7 +70,7 @@ export class OpenFile {
 
   /** Returns the reader. */
   sst(): Sst {
-    this.#sst ??= this.#open();
+    this.#sst ??= this.#open(this.#isOwn);
     return this.#sst;
   }
 
@@ -82,9 +83,16 @@ export class OpenFile {
     });
   }
 
-  /** Hears that nobody will find it any more. */
-  forget(): void {
-    if (this.#whole !== undefined && this.#isOwn && !this.isRead && this.#copies === 0)
-      freeMemory(this.#whole);
+  /** Hears that nobody will find it any more. Returns whether it is to be freed later: reads may be under way that would have to fetch it. */
+  forget(): boolean {
+    if (!this.isRead) this.free();
+    return this.isRead && this.#isOwn;
+  }
+
+  /** Frees its bytes, if it may; who still has its reader reads what is stored. */
+  free(): void {
+    if (this.#whole === undefined || !this.#isOwn || this.#copies > 0) return;
+    this.#sst?.endLoan();
+    freeMemory(this.#whole);
   }
 }

@@ -46,9 +46,10 @@ export class OpenFiles {
     if (number !== undefined) this.cache.protect(number);
   }
 
-  /** Lets go of the file that has had this number. */
-  forget(number: number): void {
-    if (this.cache.has(number)) this.cache.get(number)?.forget();
+  /** Lets go of the file that has had this number. Returns it if it is yet to be freed. */
+  forget(number: number): OpenFile | undefined {
+    const file = this.cache.has(number) ? this.cache.get(number) : undefined;
     this.cache.delete(number);
+    return file?.forget() === true ? file : undefined;
   }
 }

@@ -13,6 +13,7 @@ import { FileReaders } from './file-readers.ts';
 import { OpenFiles } from './open-files.ts';
 import { Openings } from './openings.ts';
 import { ReadAheadBudget } from './read-ahead-budget.ts';
+import { RetiredMemory } from './retired-memory.ts';
 import { StandIns } from './stand-ins.ts';
 import type { StoredFiles } from './stored-files.ts';
 import type { TablesContext } from './table-parts.ts';
@@ -27,6 +28,8 @@ export class Tables {
   readonly written: WrittenFiles;
   readonly openFiles: OpenFiles;
   readonly blocks: CachedBlocks;
+  /** What forgotten files have left: who holds a block while others run enters an epoch here. */
+  readonly retired: RetiredMemory = new RetiredMemory();
   /** What scans hold beside the cache. */
   readonly readAhead: ReadAheadBudget;
   /** What answers for outputs of merges that are not decoded yet. */
@@ -84,8 +87,9 @@ export class Tables {
       const number = this.standIns.defers(file) ? undefined : this.#numbers.forget(file);
       if (number === undefined) continue;
       this.openings.forget(file.id);
-      this.openFiles.forget(number);
-      this.blocks.forget(file, number);
+      const whole = this.openFiles.forget(number);
+      const blocks = this.blocks.forget(file, number);
+      this.retired.add(whole === undefined ? blocks : [whole, ...blocks]);
     }
   }
 

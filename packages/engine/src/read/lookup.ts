@@ -27,7 +27,7 @@ import { type Resolved, resolveAt, VersionGroup } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import { BLOCKED, END, MERGE, NEVER, ROW, type Sst, type SstCursor, type Step } from '@clortho/sst';
 import { OPENINGS_AHEAD_MAX } from '../cache/openings.ts';
-import type { Epoch } from '../cache/retired-blocks.ts';
+import type { Epoch } from '../cache/retired-memory.ts';
 import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { EarlySeeks } from './early-seeks.ts';
@@ -155,7 +155,7 @@ export class Lookup {
       this.#hash.high = hash.high;
     }
     this.#target = target;
-    this.#epoch = target.tables.blocks.retired.enter();
+    this.#epoch = target.tables.retired.enter();
     this.#latest = Math.min(target.time.asOf, writtenUpTo);
     this.#floor = expiredFloor(target.family, target.time);
     this.#hasAskedRangeDeletes = false;
@@ -254,7 +254,7 @@ export class Lookup {
     this.#file = undefined;
     this.#opening = undefined;
     this.#opened = undefined;
-    if (this.#epoch !== undefined) this.#open().tables.blocks.retired.leave(this.#epoch);
+    if (this.#epoch !== undefined) this.#open().tables.retired.leave(this.#epoch);
     this.#epoch = undefined;
     this.#target = undefined;
     this.#tier = NO_FILES;

@@ -26,7 +26,7 @@ import {
 import { NO_FILES, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { BLOCKED, END, ROW, type Step } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
-import type { Epoch } from '../cache/retired-blocks.ts';
+import type { Epoch } from '../cache/retired-memory.ts';
 import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { finishesWithin } from '../finishes-within.ts';
@@ -124,7 +124,7 @@ export class RangeScan {
   #isTakenSingly = false;
   #view: StoreView;
   #hasEntered = false;
-  /** Until it is closed: rows that were gathered are references to blocks. */
+  /** From its first shard until it is closed: rows that were gathered are references to blocks. */
   #epoch: Epoch | undefined;
   #rest: KeyInterval;
   /** Rows that may still be returned. */
@@ -169,7 +169,6 @@ export class RangeScan {
     this.#rest = range;
     this.#left = limit ?? Number.POSITIVE_INFINITY;
     this.#rowsMax = Math.min(limit ?? FIRST_ROWS, CHUNK_ROWS);
-    this.#epoch = context.tables.blocks.retired.enter();
   }
 
   /**
@@ -382,6 +381,7 @@ export class RangeScan {
     for (; this.#done <= Math.max(one, other); this.#done += 1) {
       const range = this.#rangeAt(this.#done);
       if (range === undefined) continue;
+      this.#epoch ??= this.#context.tables.retired.enter();
       this.#shard = new ShardScan(range, this.#context.gaps);
       if (this.#restarts === undefined) this.#shard.resumeReadAhead(this.#blocksAhead());
       return this.#shard;
@@ -449,7 +449,7 @@ export class RangeScan {
 
   #leave(): void {
     this.#leaveView();
-    if (this.#epoch !== undefined) this.#context.tables.blocks.retired.leave(this.#epoch);
+    if (this.#epoch !== undefined) this.#context.tables.retired.leave(this.#epoch);
     this.#epoch = undefined;
   }
 

@@ -60,7 +60,7 @@ export function* readHistory(
   const read = span.versions > 0 ? { ...span, to: NEVER } : span;
   // Were files of these gone when they are needed, any commit since would end the history: see `checkStillKept`.
   const stored = new KeyVersions(tables, filesWith(files, key, read), key, read.to, turn, span.versions > 0);
-  const epoch = tables.blocks.retired.enter();
+  const epoch = tables.retired.enter();
   try {
     if ((yield* unblocked(stored, signal)) !== ROW) return;
     let rangeDeletes = rangeDeletesOf(tables, files.delta);
@@ -72,7 +72,7 @@ export function* readHistory(
       yield Array.isArray(page) ? page.filter(({ timestamp }) => timestamp < span.to) : page;
   } finally {
     stored.close();
-    tables.blocks.retired.leave(epoch);
+    tables.retired.leave(epoch);
   }
 }
 

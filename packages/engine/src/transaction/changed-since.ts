@@ -120,7 +120,7 @@ async function hasLaterRow(tables: Tables, file: FileEntry, question: Question):
     upper: interval.end,
     needed: isHistory ? { endsAbove: since } : { above: since },
   });
-  const epoch = tables.blocks.retired.enter();
+  const epoch = tables.retired.enter();
   try {
     for (let step = cursor.seekFirst(); step !== END; step = cursor.next()) {
       while (step === BLOCKED) step = await cursor.load(signal);
@@ -130,6 +130,6 @@ async function hasLaterRow(tables: Tables, file: FileEntry, question: Question):
     return false;
   } finally {
     cursor.release();
-    tables.blocks.retired.leave(epoch);
+    tables.retired.leave(epoch);
   }
 }

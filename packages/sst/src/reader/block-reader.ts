@@ -29,8 +29,10 @@ import { readExactly, type Tail } from './tail.ts';
 /** A larger block is mostly one value: to copy it would save nothing. */
 const COMPACT_BYTES_MAX = 256 * 1024;
 
-/** Where the bytes of a file are: behind a source, or all in memory. */
-export type FileBytes = { readonly source: SstSource } | { readonly whole: Uint8Array };
+/** Where the bytes of a file are: behind a source, or all in memory. With both, the memory is lent: nobody gets a view of it. */
+export type FileBytes =
+  | { readonly source: SstSource; readonly whole?: Uint8Array }
+  | { readonly source?: undefined; readonly whole: Uint8Array };
 
 /** Hears after each block how many bytes are done. A promise that it returns is waited for: so it can let the event loop turn. */
 export type OnProgress = (bytes: number) => unknown;
@@ -44,7 +46,7 @@ export class BlockReader {
   readonly #tail: Tail;
   readonly #name: string;
   readonly #source: SstSource | undefined;
-  readonly #whole: Uint8Array | undefined;
+  #whole: Uint8Array | undefined;
   readonly #cache: BlockCache | undefined;
   readonly #firstCacheKey: number;
   /** Stretches that are being read, by the block that they are read for: scans that come to it together read it once. */
@@ -69,8 +71,8 @@ export class BlockReader {
     this.readAheadBytesMax = readAheadBytesMax;
     this.#tail = tail;
     this.#name = name;
-    this.#source = 'source' in bytes ? bytes.source : undefined;
-    this.#whole = 'whole' in bytes ? bytes.whole : undefined;
+    this.#source = bytes.source;
+    this.#whole = bytes.whole;
     this.#cache = cache?.cache;
     this.#firstCacheKey =
       cache === undefined ? 0 : 'file' in cache ? cache.file * BLOCKS_MAX : cache.firstKey;
@@ -79,6 +81,11 @@ export class BlockReader {
   /** Whether something may be read before it is needed. */
   get mayReadEarly(): boolean {
     return this.#source?.mayReadEarly?.() !== false;
+  }
+
+  /** Reads from the source from now on, if there is one. */
+  endLoan(): void {
+    if (this.#source !== undefined) this.#whole = undefined;
   }
 
   /** Returns a block if that needs no waiting; decoded into `memory`, past the cache, if there is any. */
@@ -195,6 +202,7 @@ export class BlockReader {
     const start = this.#tail.index.offsetAt(first);
     const stop = this.#tail.index.endAt(end - 1);
     if (this.#source === undefined) return (this.#whole as Uint8Array).subarray(start, stop);
+    if (this.#whole !== undefined) return copyBytes(this.#whole.subarray(start, stop));
     return readExactly(this.#source, start, stop - start, this.#name, signal, isBulk);
   }
 
@@ -350,11 +358,11 @@ export class BlockReader {
   /** An uncompressed block is a view of what was `read`: of a larger read, keeps only its part. A cache may hold it for longer than anybody holds the file. */
   #detached(section: Section, read: Uint8Array): Section {
     const raw = section.bytes;
+    if (raw.buffer !== read.buffer) return section;
+    const isLent = read === this.#whole && this.#source !== undefined;
     const isHeld = read === this.#whole && this.#cache === undefined;
-    const isShared = raw.buffer === read.buffer && !isHeld;
-    return isShared && raw.buffer.byteLength > 2 * raw.length
-      ? { ...section, bytes: copyBytes(raw) }
-      : section;
+    const isPart = !isHeld && raw.buffer.byteLength > 2 * raw.length;
+    return isLent || isPart ? { ...section, bytes: copyBytes(raw) } : section;
   }
 
   async #fetch(ordinal: number, signal: AbortSignal | undefined, isBulk: boolean): Promise<Block> {

@@ -37,7 +37,7 @@ import type { SstSource } from './source.ts';
 import { SstCursor } from './sst-cursor.ts';
 import { FileStatistics } from './statistics.ts';
 import { StoredBlocks, type StoredBlocksOptions } from './stored-blocks.ts';
-import { decodeTail, readTail, type Tail } from './tail.ts';
+import { decodeTail, readTail, type Tail, tailOf } from './tail.ts';
 import { verifyBlocks } from './verify.ts';
 import { isVisible, LATEST, rowOf, showsKey } from './visible.ts';
 
@@ -170,6 +170,22 @@ export class Sst {
   }
 
   /**
+   * As {@link Sst.openBytes}, but the bytes are borrowed until {@link endLoan} only, and nothing is a view of them. Then the same
+   * file is read from `source`.
+   *
+   * @throws {ClorthoError} as {@link Sst.open}.
+   */
+  static openLent(
+    bytes: Uint8Array,
+    source: SstSource,
+    options: Omit<SstOpenOptions, 'size' | 'tailBytes'> = {},
+  ): Sst {
+    const { name = 'sst', maxBlockBytes = BLOCK_BYTES_MAX } = options;
+    const tail = copyBytes(tailOf(bytes, name, maxBlockBytes));
+    return new Sst(tail, { source, whole: bytes }, { ...options, size: bytes.length });
+  }
+
+  /**
    * Opens a file of the file system. The handle is borrowed for the life of the file; closing it is up to the caller.
    *
    * @throws {ClorthoError} as {@link Sst.open}; what the file system throws.
@@ -200,6 +216,11 @@ export class Sst {
     const columns = this.#tail.rangeDeletes;
     for (let from = 0; columns !== undefined && from < columns.length; from += count)
       yield columns.slice(from, from + count);
+  }
+
+  /** Gives back the bytes of {@link Sst.openLent}, which may be changed or freed at once, also amid reads. Does nothing to other files. */
+  endLoan(): void {
+    this.#blocks.endLoan();
   }
 
   /** Tells whether a key may have rows here, by the halves of its `hashBytes` hash, with or without a sign; range deletes are not asked. */

@@ -65,6 +65,18 @@ export async function readTail(
 }
 
 /**
+ * Returns the tail of a whole file, a view.
+ *
+ * @throws {ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`.
+ */
+export function tailOf(whole: Uint8Array, name: string, maxBlockBytes: number): Uint8Array {
+  checkSize(whole.length, name);
+  return whole.subarray(
+    decodeFooter(whole.subarray(-FOOTER_BYTES), whole.length, name, maxBlockBytes).dataBytes,
+  );
+}
+
+/**
  * Decodes a tail; `bytes` end the file and may begin before the tail. With `ignoreFilter`, every key may be there.
  *
  * @throws {ClorthoError} `CLORTHO_CORRUPT`, `CLORTHO_UNSUPPORTED`; `CLORTHO_INVALID` if the file stores no

@@ -1,14 +1,18 @@
-/** The blocks of merged files are freed at once, and never under a read. */
+/** The blocks of merged files, and those that were kept whole, are freed at once, and never under a read. */
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Block } from '@clortho/sst';
+import { encodeUtf8 } from '@clortho/base';
+import { Block, type Sst } from '@clortho/sst';
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type Epoch, RetiredBlocks } from '../src/cache/retired-blocks.ts';
+import { OpenFile } from '../src/cache/open-file.ts';
+import { type Epoch, RetiredMemory } from '../src/cache/retired-memory.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
+import { Turns } from '../src/read/turns.ts';
 import { rowsOf, text, versionsOf } from './support/answers.ts';
 import { hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { noise } from './support/noise.ts';
 
 /** Stands for a block. */
 class Freeable {
@@ -20,9 +24,9 @@ class Freeable {
 }
 
 /** Returns so many blocks that were retired together: whoever has the list keeps it from being collected. */
-function retire(retired: RetiredBlocks, count = 1): Freeable[] {
+function retire(retired: RetiredMemory, count = 1): Freeable[] {
   const blocks = Array.from({ length: count }, () => new Freeable());
-  retired.add(blocks as unknown as Block[]);
+  retired.add(blocks);
   return blocks;
 }
 
@@ -35,7 +39,7 @@ describe('epochs', () => {
     const step = fc.tuple(fc.constantFrom('enter', 'leave', 'retire', 'wait'), fc.nat());
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), async (steps) => {
-        const retired = new RetiredBlocks();
+        const retired = new RetiredMemory();
         const reads: { readonly epoch: Epoch }[] = [];
         const files: { readonly blocks: Freeable[]; readonly holders: readonly object[] }[] = [];
         const frees = (): number[] => files.map(({ blocks }) => freedOf(blocks));
@@ -59,7 +63,7 @@ describe('epochs', () => {
   });
 
   it('few files wait, and few blocks are freed in one turn', async () => {
-    const retired = new RetiredBlocks();
+    const retired = new RetiredMemory();
     const epoch = retired.enter();
     const files = Array.from({ length: 300 }, () => retire(retired));
     retired.leave(epoch);
@@ -73,7 +77,7 @@ describe('epochs', () => {
   it('a read that is dropped keeps no block alive, and counts until it is collected', async () => {
     setFlagsFromString('--expose-gc');
     const collect = runInNewContext('gc') as () => void;
-    const retired = new RetiredBlocks();
+    const retired = new RetiredMemory();
     const reads = [retired.enter()];
     const dead = new WeakRef(retire(retired)[0] as Freeable);
     const kept = retire(retired);
@@ -123,7 +127,7 @@ const reads: Record<string, (store: Store, dawdle: Dawdle) => Promise<unknown>> 
 
 describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the kind $kind', ({ kind }) => {
   it.each(Object.entries(reads))('%s answers the same wherever a merge overtakes it', async (_, read) => {
-    const add = vi.spyOn(RetiredBlocks.prototype, 'add');
+    const add = vi.spyOn(RetiredMemory.prototype, 'add');
     onTestFinished(() => add.mockRestore());
 
     /** Merges all files while the read waits for the so-manieth time, for a request or its consumer; afterwards if it never does. */
@@ -153,7 +157,7 @@ describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the 
       const answer = await reading;
       await setImmediate();
       // The read has left its epoch.
-      const blocks = add.mock.calls.flatMap(([some]) => some);
+      const blocks = add.mock.calls.flatMap(([some]) => some.filter((piece) => piece instanceof Block));
       expect(blocks.filter(({ keyBytes }) => keyBytes.length > 0)).toEqual([]);
       expect(hasWaited || blocks.length > 0).toBe(true);
       return { answer, hasWaited };
@@ -165,5 +169,74 @@ describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the 
       expect(outcome.answer, `waits=${waits}`).toEqual(answer);
       hasWaited = outcome.hasWaited;
     }
+  });
+});
+
+describe('a whole file that was read and is merged', () => {
+  const rows = KEYS.map((key, at) => ({ type: 'put', key, value: noise(at, 2000) }) as const);
+
+  /** Returns a store with two such files, their bytes, and the reader of the newer one. */
+  async function withWholeFiles(): Promise<{
+    store: Store;
+    wholes: Uint8Array[];
+    sst: Sst;
+    gets: () => number;
+  }> {
+    const ofWhole = vi.spyOn(OpenFile, 'ofWhole');
+    // It keeps what is retired from V8, which might else be first.
+    const add = vi.spyOn(RetiredMemory.prototype, 'add');
+    for (const spy of [ofWhole, add]) onTestFinished(() => spy.mockRestore());
+    const backends = newBackends();
+    const store = await open('memory:', { ...options, ...backends });
+    onTestFinished(() => store.close());
+    for (const timestamp of [1, 2]) await store.write(rows, { timestamp });
+    await rowsOf(store.scan({ limit: 1 }));
+    return {
+      store,
+      wholes: ofWhole.mock.calls.map(([bytes]) => bytes),
+      sst: ofWhole.mock.results.map(({ value }) => value as OpenFile)[1]?.sst() as Sst,
+      gets: () => backends.objects.counters.gets,
+    };
+  }
+
+  const areFreed = async (wholes: readonly Uint8Array[]): Promise<boolean[]> => {
+    await setImmediate();
+    return wholes.map(({ length }) => length === 0);
+  };
+
+  it('is freed, and whoever still has its reader reads what is stored', async () => {
+    const { store, wholes, sst } = await withWholeFiles();
+    await store.compact();
+    expect(await areFreed(wholes)).toEqual([true, true]);
+    expect((await sst.get(encodeUtf8('key20')))?.value).toEqual(noise(20, 2000));
+  });
+
+  it('serves a scan that is under way without a request, and is freed after it', async () => {
+    const { store, wholes, gets } = await withWholeFiles();
+    const keys: unknown[] = [];
+    let getsBefore = 0;
+    for await (const { key } of store.scan()) {
+      if (keys.push(text(key)) > 1) continue;
+      await store.compact();
+      expect(await areFreed(wholes)).toEqual([false, false]);
+      getsBefore = gets();
+    }
+    expect([keys, gets()]).toEqual([KEYS, getsBefore]);
+    expect(await areFreed(wholes)).toEqual([true, true]);
+  });
+
+  it('does not wait for a scan that has not had its turn', async () => {
+    const { store, wholes } = await withWholeFiles();
+    const gate = newGate();
+    const spies = [
+      vi.spyOn(Turns.prototype, 'goOn').mockReturnValue(Promise.resolve()),
+      vi.spyOn(Turns.prototype, 'queueScan').mockImplementationOnce(() => gate.wait()),
+    ];
+    const scanning = rowsOf(store.scan());
+    await gate.reached.finally(() => spies.forEach((spy) => void spy.mockRestore()));
+    await store.compact();
+    expect(await areFreed(wholes)).toEqual([true, true]);
+    gate.open();
+    expect(await scanning).toHaveLength(KEYS.length);
   });
 });
