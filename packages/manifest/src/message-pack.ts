@@ -9,7 +9,7 @@
  * - What is written in steps has the bytes that it would have at once.
  */
 import type { Steps } from '@clortho/base';
-import { Packr } from 'msgpackr';
+import { Packr, RESET_BUFFER_MODE } from 'msgpackr';
 
 const FIXARRAY = 0x90;
 const FIXARRAY_ITEMS_MAX = 15;
@@ -18,17 +18,29 @@ const ARRAY_32 = 0xdd;
 /** Entries of files: half a millisecond, or some while V8 has not compiled this. */
 const STEP_ITEMS = 128;
 
-/** Packs and unpacks whole values. What it packs is a view of its own memory. */
-export const packr: Packr = new Packr({
+const packr = new Packr({
   useRecords: false,
   mapsAsObjects: true,
   int64AsType: 'number',
   variableMapSize: true,
 });
 
-/** Returns one value as it stands in a record, owned by the caller. */
+/**
+ * Returns one value as it stands in a record: a view that anybody's next call of msgpackr writes over. Memory that it filled bit by bit instead would be
+ * old by then, and wait for a full collection.
+ */
+export function packValue(value: unknown): Uint8Array {
+  return packr.pack(value, RESET_BUFFER_MODE);
+}
+
+/** Returns the one value that `bytes` are. Byte strings in it are views. */
+export function unpackValue(bytes: Uint8Array): unknown {
+  return packr.unpack(bytes);
+}
+
+/** As {@link packValue}, owned by the caller. */
 export function encodeBody(value: unknown): Uint8Array {
-  return new Uint8Array(packr.pack(value));
+  return new Uint8Array(packValue(value));
 }
 
 /** Returns what an array of so many items begins with. */

@@ -11,7 +11,7 @@
  * - A record of another kind, an unknown version or with a wrong checksum is never decoded.
  */
 import { ClorthoError, checksum } from '@clortho/base';
-import { arrayHeader, packr } from './message-pack.ts';
+import { arrayHeader, packValue, unpackValue } from './message-pack.ts';
 
 /** A kind of record: the four characters of its magic, and the format version that this code writes. */
 export interface RecordKind {
@@ -27,7 +27,7 @@ const HEADER_BYTES = 9;
 
 /** Returns the bytes of a record, owned by the caller. */
 export function encodeRecord(kind: RecordKind, body: unknown): Uint8Array {
-  return seal(kind, [packr.pack(body)]);
+  return seal(kind, [packValue(body)]);
 }
 
 /** As `encodeRecord` of fewer than 15 fields and a last one, a list whose items `encodeBody` has encoded. */
@@ -36,7 +36,7 @@ export function encodeListRecord(
   fields: readonly unknown[],
   list: readonly Uint8Array[],
 ): Uint8Array {
-  const packed = packr.pack(fields);
+  const packed = packValue(fields);
   packed.set(arrayHeader(fields.length + 1));
   return seal(kind, [packed, arrayHeader(list.length), ...list]);
 }
@@ -64,7 +64,7 @@ export function seal({ magic, version }: RecordKind, body: readonly Uint8Array[]
 export function decodeRecord(kind: RecordKind, bytes: Uint8Array, name: string): unknown {
   const body = unseal(kind, bytes, name);
   try {
-    return packr.unpack(body);
+    return unpackValue(body);
   } catch (cause) {
     throw unreadable(kind, name, cause);
   }
