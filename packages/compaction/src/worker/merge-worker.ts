@@ -31,22 +31,24 @@ const SPARE_MS = 500;
 const DRAFTED_BYTES_MIN = 1024 * 1024;
 
 const smallSpare = new SparePieces();
-const largeSpare = new SparePieces();
+/** Its pieces go back to the system, also where files are small: glibc would keep the most that this thread has ever had. */
+const largeSpare = new SparePieces(DRAFTED_BYTES_MIN);
 let largeMerges = 0;
 
 /** Executes a merge; never rejects. Without a task the thread was only to be started. */
 export async function mergeInWorker(task: WorkerTask | undefined): Promise<WorkerOutcome | undefined> {
   if (task === undefined) return undefined;
   const { job, port } = task;
-  const caller = callerThread(task);
   const isLarge = bytesOf(job.plan.inputs) > SMALL_BYTES;
+  const spare = isLarge ? largeSpare : smallSpare;
+  const caller = callerThread(task, spare);
   if (isLarge) largeMerges += 1;
   try {
     const onProgress = (progress: MergeProgress): void => caller.send({ type: 'progress', progress });
     const result = await executeMerge(job, caller.io, {
       signal: caller.signal,
       onProgress,
-      spare: isLarge ? largeSpare : smallSpare,
+      spare,
       sliceMs: isLarge ? LARGE_SLICE_MS : SMALL_SLICE_MS,
     });
     return { result };
@@ -74,7 +76,7 @@ interface Pending {
   reject(error: Error): void;
 }
 
-function callerThread({ port, hasDrafts }: WorkerTask): CallerThread {
+function callerThread({ port, hasDrafts }: WorkerTask, spare: SparePieces): CallerThread {
   const pending = new Map<number, Pending>();
   const controller = new AbortController();
   let calls = 0;
@@ -116,10 +118,11 @@ function callerThread({ port, hasDrafts }: WorkerTask): CallerThread {
     }),
     emit: async ({ chunks, ordinal, file, summary }) => {
       const facts = { ordinal, file, summary };
-      const whole = inOnePiece(chunks);
+      const whole = inOnePiece(chunks, spare);
       if (hasDrafts && whole.length > DRAFTED_BYTES_MIN && (await isDrafted(facts, whole))) return [whole];
+      const sent = fitted(whole, spare);
       const spent = await call((id) =>
-        port.postMessage({ type: 'emit', call: id, facts, chunks: [whole] }, [whole.buffer as ArrayBuffer]),
+        port.postMessage({ type: 'emit', call: id, facts, chunks: [sent] }, [sent.buffer as ArrayBuffer]),
       );
       return spent.bytes;
     },
@@ -127,24 +130,25 @@ function callerThread({ port, hasDrafts }: WorkerTask): CallerThread {
   return { io, signal: controller.signal, send: (message) => port.postMessage(message) };
 }
 
-/** Returns the bytes of a file as one chunk; a file that became larger than expected has several. */
-function inOnePiece(chunks: readonly Uint8Array[]): Uint8Array {
+/** Returns the bytes of a file as one chunk; a file that became larger than expected has several, which are freed. */
+function inOnePiece(chunks: readonly Uint8Array[], spare: SparePieces): Uint8Array {
   const [first] = chunks;
   if (first !== undefined && chunks.length === 1) return first;
   const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
-  const whole = roomFor(length);
+  const whole = spare.allocate(length).subarray(0, length);
   let end = 0;
   for (const chunk of chunks) {
     whole.set(chunk, end);
     end += chunk.length;
+    freeMemory(chunk);
   }
   return whole;
 }
 
-/** Returns memory that is sent along with `length` bytes in it: not much more than they need. */
-function roomFor(length: number): Uint8Array {
-  const piece = largeSpare.take(length);
-  if (piece !== undefined && piece.length <= 2 * length) return piece.subarray(0, length);
-  if (piece !== undefined) largeSpare.give(piece);
-  return new Uint8Array(length);
+/** Returns a file in memory that can be sent along with it: V8 counts all of that on the thread which keeps it. */
+function fitted(whole: Uint8Array, spare: SparePieces): Uint8Array {
+  if (whole.length > SMALL_BYTES || whole.buffer.byteLength <= 2 * whole.length) return whole;
+  const copy = whole.slice();
+  spare.give(whole);
+  return copy;
 }

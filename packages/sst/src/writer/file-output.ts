@@ -5,16 +5,10 @@
  *     append(a) append(b) append(c)      [ a b . ] [ c . . . . . ]      take() ──► a b, c
  */
 import { type Blank, blankOf, unfilledMemory } from '@clortho/base';
-import type { SparePieces } from './spare-pieces.ts';
+import { LARGE_BYTES, MAPPED_BYTES, newPiece, type SparePieces } from './spare-pieces.ts';
 
 const FIRST_BYTES = 4096;
 const BYTES_MAX = 1024 * 1024;
-/**
- * A large piece gets room for more than 32 MiB, of which only what is written to is memory: glibc maps that by itself, and gives it back
- * when it is freed. Once it was given back a smaller one, it keeps twice as much for every thread.
- */
-const LARGE_BYTES = 10 * 1024 * 1024;
-const MAPPED_BYTES = 34 * 1024 * 1024;
 
 /** See the module. */
 export class FileOutput {
@@ -62,8 +56,8 @@ export class FileOutput {
     this.#pieces = [];
     const piece = this.#piece;
     // Whoever keeps what was appended shall not keep much more memory for it.
-    const isCopied =
-      2 * this.#used < piece.length && !(this.#used > LARGE_BYTES && piece.length === MAPPED_BYTES);
+    const isLarge = this.#used > (this.#spare?.largeBytes ?? LARGE_BYTES) && piece.length === MAPPED_BYTES;
+    const isCopied = 2 * this.#used < piece.length && !isLarge;
     if (this.#used > 0) pieces.push(isCopied ? piece.slice(0, this.#used) : piece.subarray(0, this.#used));
     this.#used = 0;
     if (isCopied && this.#spare !== undefined) this.#spare.give(piece);
@@ -83,9 +77,6 @@ export class FileOutput {
     if (this.length > 0 || this.#expectedBytes <= bytes)
       return new Uint8Array(unfilledMemory(Math.max(least, bytes)));
     const expected = Math.max(least, this.#expectedBytes);
-    return (
-      this.#spare?.take(expected) ??
-      new Uint8Array(unfilledMemory(expected > LARGE_BYTES ? Math.max(expected, MAPPED_BYTES) : expected))
-    );
+    return this.#spare?.allocate(expected) ?? newPiece(expected);
   }
 }
