@@ -15,7 +15,7 @@ import { noise } from './support/noise.ts';
 describe('the memory of batches', () => {
   it('is never given to two at a time', async () => {
     const step = fc.record({
-      length: fc.constantFrom(1, 100, 30_000),
+      length: fc.constantFrom(1, 100, 30_000, 1_000_000, 3_000_000),
       done: fc.array(fc.nat(2), { maxLength: 3 }),
     });
     await fc.assert(
@@ -25,6 +25,7 @@ describe('the memory of batches', () => {
         for (const { length, done } of steps) {
           const start = memory.reserve(length);
           const [chunk, end] = [memory.bytes, start + length];
+          expect(end).toBeLessThanOrEqual(chunk.length);
           expect(held.some((one) => one.chunk === chunk && one.start < end && start < one.end)).toBe(false);
           held.push({ chunk, start, end });
           for (const place of done) for (const one of held.splice(place, 1)) memory.done(one.chunk);
@@ -38,6 +39,21 @@ describe('the memory of batches', () => {
     memory.reserve(10);
     memory.done(memory.bytes);
     expect(memory.reserve(10)).toBe(0);
+  });
+
+  it.each([
+    ['two chunks where batches overlap, also if they differ in size', 3, 2],
+    ['more while the one before still has a batch', 100, 4],
+  ])('is %s', (_, overlapping, chunks) => {
+    const memory = new BatchMemory();
+    const reserved: Uint8Array[] = [];
+    for (let batch = 0; batch < 120; batch += 1) {
+      memory.reserve(10_000 + batch);
+      reserved.push(memory.bytes);
+      const oldest = reserved[batch - overlapping];
+      if (oldest !== undefined) memory.done(oldest);
+    }
+    expect(new Set(reserved).size).toBe(chunks);
   });
 });
 
@@ -105,6 +121,32 @@ it('large batches of several writers are all there after merges of every size, a
   }
   expect((await store.stats()).compaction.failures).toBe(0);
   await store.close();
+});
+
+it.each([
+  { isLocal: true, mostMiB: 1 },
+  { isLocal: false, mostMiB: 3 },
+])('a merge reads $mostMiB MiB at a time where isLocal is $isLocal', async ({ isLocal, mostMiB }) => {
+  const backends = newBackends();
+  let most = 0;
+  const get: typeof backends.objects.get = async (key, options) => {
+    const bytes = await backends.objects.get(key, options);
+    most = Math.max(most, bytes.length);
+    return bytes;
+  };
+  const objects = { ...hookedObjects(backends.objects, () => undefined), get, isLocal };
+  const options = { compaction: 'manual', cacheBytes: 0, tableBytes: 0, tuning: { threads: 0 } } as const;
+  await using store = await open('memory:', { ...options, ...backends, objects });
+  for (const run of [0, 1])
+    await store.write(
+      Array.from({ length: 1000 }, (_, row) => ({
+        type: 'put',
+        key: `${row}`,
+        value: noise(run + row, 4000),
+      })),
+    );
+  await store.compact();
+  expect(Math.round(most / 2 ** 20)).toBe(mostMiB);
 });
 
 it('a store that is closed keeps no blocks, although its handle is kept', async () => {

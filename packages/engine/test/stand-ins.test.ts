@@ -91,6 +91,18 @@ it('memory answers for every row at every step, and holds little more than befor
   expect(await bytesOf(scene.store)).toBeLessThan(before);
 });
 
+it('an input goes once the blocks of its keys are there, also amid an output', async () => {
+  await using scene = await newScene({ tuning: { fileBytes: 6 * FILE_BYTES } });
+  await scene.write('del', [...ALL.slice(0, 200), ROWS - 1]);
+  const before = await bytesOf(scene.store);
+  const looks: unknown[] = [];
+  await scene.compact(async () =>
+    looks.push({ ...scene.peekAll(), isWithin: (await bytesOf(scene.store)) < before + FILE_BYTES }),
+  );
+  expect(looks.length).toBeGreaterThan(2);
+  expect(looks).toEqual(looks.map(() => ({ cold: 0, wrong: 0, isWithin: true })));
+});
+
 it('inputs go before a block would be pushed out', async () => {
   await using scene = await newScene({ cacheBytes: 19 * FILE_BYTES, tuning: { fileBytes: 4 * FILE_BYTES } });
   await scene.write('put', every(500));

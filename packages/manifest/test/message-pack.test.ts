@@ -1,6 +1,7 @@
 import { allSteps } from '@clortho/base';
+import { pack, unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
-import { encodeBody, encodeList, ValueReader } from '../src/message-pack.ts';
+import { encodeBody, encodeList, packValue, ValueReader } from '../src/message-pack.ts';
 
 const readerOf = (bytes: Uint8Array): ValueReader => new ValueReader(bytes, () => new Error('malformed'));
 const itemsOf = (length: number): unknown[] => Array.from({ length }, (_, at) => [at, `item ${at}`]);
@@ -33,4 +34,14 @@ it('what is no array, or one of another length, is refused', () => {
   for (const value of [7, 'text', {}, null]) expect(() => readList(encodeBody(value))).toThrow('malformed');
   expect(() => readList(Uint8Array.of(0xdd, 255, 255, 255, 255, 0))).toThrow('malformed');
   expect(() => readerOf(encodeBody([1, 2])).enter(3)).toThrow('malformed');
+});
+
+it('packs one value where the last one was, and none over what others have packed', () => {
+  const others = pack('of others');
+  // The first of all may find too little room left.
+  const [, first, second] = [packValue('zero'), packValue('first'), packValue('other')];
+  expect([first.buffer === second.buffer, first.byteOffset]).toEqual([true, second.byteOffset]);
+  const kept = encodeBody('kept');
+  packValue(itemsOf(100));
+  expect([unpack(others), unpack(kept)]).toEqual(['of others', 'kept']);
 });

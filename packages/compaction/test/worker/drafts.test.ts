@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { concatBytes, encodeUtf8 } from '@clortho/base';
 import {
   compactionPool,
+  executeMerge,
   type MergeIo,
   type MergeJob,
   manualStrategy,
@@ -17,11 +18,11 @@ import { FileStore } from '../file-store.ts';
 const pool = compactionPool();
 afterAll(() => pool.close());
 
-/** Two files of some 2.3 MiB come of it, and a small one. */
-function newMerge(): { store: FileStore; job: MergeJob } {
+/** Two files of some 2.3 MiB come of it, and a small one, by default. */
+function newMerge(rowsPerRun = 1250): { store: FileStore; job: MergeJob } {
   const store = new FileStore();
   for (const timestamp of [1, 2]) {
-    const rows = Array.from({ length: 1250 }, (_, row) => ({
+    const rows = Array.from({ length: rowsPerRun }, (_, row) => ({
       key: encodeUtf8(`${1000 + row}/${timestamp}`),
       timestamp,
       kind: PUT as RowKind,
@@ -124,4 +125,23 @@ it('nor one that comes after its end', async () => {
   }, stop.signal);
   await expect(run.merged).rejects.toMatchObject({ code: 'CLORTHO_ABORTED' });
   await vi.waitFor(() => expect(run.left()).toEqual([]));
+});
+
+it('emits the small outputs of a large merge in memory of their own size', async () => {
+  const large = newMerge(2500);
+  const merge = async (run: typeof executeMerge): Promise<{ bytes: Buffer; room: number }[]> => {
+    const outputs: { bytes: Buffer; room: number }[] = [];
+    const emit: MergeIo['emit'] = async ({ chunks }) => {
+      const bytes = Buffer.from(concatBytes(chunks));
+      outputs.push({ bytes, room: (chunks[0] as Uint8Array).buffer.byteLength / bytes.length });
+    };
+    await run(large.job, { open: large.store.io.open, emit });
+    return outputs;
+  };
+  const wanted = await merge(executeMerge);
+  const found = await merge((...call) => pool.run(...call));
+  expect(wanted.length).toBeGreaterThan(3);
+  expect(found.map(({ bytes, room }, at) => [wanted[at]?.bytes.equals(bytes), room])).toEqual(
+    wanted.map(() => [true, 1]),
+  );
 });

@@ -157,7 +157,7 @@ export class Succession {
       // The merge is committed whatever becomes of this. Whoever needs a block asks again, and is told what is wrong with it.
       const leftOut = await this.#load(heir, pace, signal).catch(() => undefined);
       heir.release();
-      this.#releaseBefore(heirs[at + 1]);
+      this.#releaseBefore(heirs[at + 1]?.file.lower);
       // Inputs do not answer scans and reads of the past: these wait for blocks, and nobody waits for the index.
       if (leftOut !== 0 || unindexed.length > 0) unindexed.push(heir);
       else await this.#index(heir, pace, signal);
@@ -200,11 +200,11 @@ export class Succession {
     }
   }
 
-  /** Lets go of the inputs that end before an output, and of the next ones while memory is tight; of all if there is none. */
-  #releaseBefore(heir: Heir | undefined): void {
+  /** Lets go of the inputs that end before a key, and of the next ones while memory is tight; of all if there is none. */
+  #releaseBefore(key: Uint8Array | undefined): void {
     const tables = this.#tables;
     for (let next = this.#standing.at(-1); next !== undefined; next = this.#standing.at(-1)) {
-      if (heir !== undefined && isBelowUpper(next, heir.file.lower) && !tables.blocks.isTight) return;
+      if (key !== undefined && isBelowUpper(next, key) && !tables.blocks.isTight) return;
       this.#standing.pop();
       tables.forget(tables.standIns.release(next.id));
     }
@@ -216,13 +216,16 @@ export class Succession {
     const isNear = await this.#isNear(heir, signal);
     const stretches = isNear ? neighboursOf(ranks) : requestsFor(ranks, file.bytes);
     let left = stretches.reduce((sum, stretch) => sum + wantedIn(ranks, stretch), 0);
+    let reached = file.lower;
     const onBlock = (_: number, ordinal: number): Promise<void> | undefined => {
+      // The answers of requests come in any order.
+      if (isNear) reached = sst.firstKeyOf(ordinal);
       if (ranks[ordinal] === 'protected') this.#tables.blocks.protect(file, ordinal);
       left -= 1;
       return pace.step();
     };
     const claim = (): boolean => {
-      this.#releaseBefore(heir);
+      this.#releaseBefore(reached);
       return this.#isWanted(heir, signal);
     };
     const skips = (ordinal: number): boolean => ranks[ordinal] === 'absent';

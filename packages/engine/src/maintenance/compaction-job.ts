@@ -85,6 +85,8 @@ export interface JobResult {
 
 /** A merge of runs in the head and no more than this waits neither for its share of the rate nor for the disk: commits wait for it. */
 const URGENT_BYTES_MAX = 1024 * 1024;
+/** Where reads cost no request. They are allocated on this thread, among cached blocks, whose gaps larger ones do not fit into. */
+const LOCAL_READ_BYTES = 1024 * 1024;
 
 /**
  * Merges the inputs of a plan that was made of `planned` and commits the outputs. Returns `undefined` if another process
@@ -181,6 +183,7 @@ export async function runMerge(
     targetFileBytes:
       tuning.fileBytes ??
       (context.tables.files.isLocal ? localOutputBytes(keeper.view, plan.inputs) : undefined),
+    readAheadBytes: context.tables.files.isLocal ? LOCAL_READ_BYTES : undefined,
     salt: manifest.random.uint32(),
   };
   // What could not be written again is tried again when the floor rises once more, or when it is committed.

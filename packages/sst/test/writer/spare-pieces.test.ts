@@ -34,6 +34,21 @@ describe('spare pieces', () => {
     expect([bytes?.length, bytes?.buffer.byteLength, spare.bytes]).toEqual([9000, 9000, 100_000]);
   });
 
+  it.each([
+    ['stays in one that is mapped by itself', 5000, 34 * 2 ** 20, 0],
+    ['is copied out of it if it is not large after all', 4000, 4000, 34 * 2 ** 20],
+  ])('a large file %s', (_, fileBytes, heldBytes, spareBytes) => {
+    const spare = new SparePieces(4000);
+    const output = new FileOutput(10_000, spare);
+    output.append(new Uint8Array(fileBytes));
+    const [bytes] = output.take();
+    expect([bytes?.length, bytes?.buffer.byteLength, spare.bytes]).toEqual([
+      fileBytes,
+      heldBytes,
+      spareBytes,
+    ]);
+  });
+
   it('are what a file of the expected size is written to', () => {
     const spare = new SparePieces();
     const first = new FileOutput(10_000, spare);
