@@ -15,7 +15,7 @@ import { noise } from './support/noise.ts';
 describe('the memory of batches', () => {
   it('is never given to two at a time', async () => {
     const step = fc.record({
-      length: fc.constantFrom(1, 100, 30_000, 1_000_000, 3_000_000),
+      length: fc.constantFrom(1, 100, 30_000, 1_000_000, 5_000_000),
       done: fc.array(fc.nat(2), { maxLength: 3 }),
     });
     await fc.assert(

@@ -91,13 +91,19 @@ it('memory answers for every row at every step, and holds little more than befor
   expect(await bytesOf(scene.store)).toBeLessThan(before);
 });
 
-it('an input goes once the blocks of its keys are there, also amid an output', async () => {
+it.each([
+  ['goes once the blocks of its keys are there', 200, 1],
+  ['stays until then', 80, 7],
+])('amid an output an input %s', async (_, deleted, moreFiles) => {
   await using scene = await newScene({ tuning: { fileBytes: 6 * FILE_BYTES } });
-  await scene.write('del', [...ALL.slice(0, 200), ROWS - 1]);
+  await scene.write('del', [...ALL.slice(0, deleted), ROWS - 1]);
   const before = await bytesOf(scene.store);
   const looks: unknown[] = [];
   await scene.compact(async () =>
-    looks.push({ ...scene.peekAll(), isWithin: (await bytesOf(scene.store)) < before + FILE_BYTES }),
+    looks.push({
+      ...scene.peekAll(),
+      isWithin: (await bytesOf(scene.store)) < before + moreFiles * FILE_BYTES,
+    }),
   );
   expect(looks.length).toBeGreaterThan(2);
   expect(looks).toEqual(looks.map(() => ({ cold: 0, wrong: 0, isWithin: true })));
