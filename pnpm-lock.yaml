@@ -10,8 +10,8 @@ catalogs:
       specifier: 3.1205.0
       version: 3.1205.0
     '@aws-sdk/client-s3':
-      specifier: 3.1204.0
-      version: 3.1204.0
+      specifier: 3.1205.0
+      version: 3.1205.0
     '@aws-sdk/credential-provider-node':
       specifier: 3.973.9
       version: 3.973.9
@@ -351,7 +351,7 @@ importers:
     dependencies:
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
-        version: 3.1204.0
+        version: 3.1205.0
       '@aws-sdk/credential-provider-node':
         specifier: 'catalog:'
         version: 3.973.9
@@ -376,7 +376,7 @@ importers:
         version: 3.1205.0
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
-        version: 3.1204.0
+        version: 3.1205.0
       '@aws-sdk/credential-provider-node':
         specifier: 'catalog:'
         version: 3.973.9
@@ -550,16 +550,16 @@ packages:
     resolution: {integrity: sha512-9ytjzGwxjm9Uz7I9avfbt5vlQt6uk9uRRESzJjqrznl6WKvI6dwYTo+vJ3U02Wrq/mR3iql/PzhvHhKdJIAjDQ==}
     engines: {node: '>=20'}
 
-  '@aws-sdk/checksums@3.1003.5':
-    resolution: {integrity: sha512-7wFeGP5RNSD/GUNU8bRSppjz+RZ7MNLherIveMqWFmkIG/5+5VszP5L6MOAD7P78YGLSzkRzik5VaT5DU9gNlA==}
+  '@aws-sdk/checksums@3.1003.6':
+    resolution: {integrity: sha512-NbSBvGRNQWoK5ZNNSTwWMSoxvn0osUZrqNXDwvQEm2BIvnICbLzT6gT2VYKL4y/wpznuGLuKUv+yL/CSN3s87Q==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/client-dynamodb@3.1205.0':
     resolution: {integrity: sha512-Bsm+LdUxAUMlwCZzkkCNsFt/Eca9l+jDOueM5GvEFK7CjbHolZOSlZvwTKbK/dKGRlry3RtIl4yJFIOdw93tNQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/client-s3@3.1204.0':
-    resolution: {integrity: sha512-RGhmTiV+g0eqdzm54GEszRmWbxqChF0tqXYS26jG8qg+WCEov8Al1ULTb5HF6j2X2dkEjg8MBN53IGz5xNxp4A==}
+  '@aws-sdk/client-s3@3.1205.0':
+    resolution: {integrity: sha512-KN43V87OPiEU22fyALuEo5O4IcCXuXTRGX6/t4zch3UNEQRwO1gIxNk8/EP5o7hwQp3NXjR2vgXZ25qkqHFKBA==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/core@3.982.8':
@@ -610,8 +610,8 @@ packages:
     resolution: {integrity: sha512-dhPOcBlzTb5EAjDw1qixlSy/VxjrxsLUq5OBpbLTvji3WJ06O2IqUGzNk8w9VgzhaHGSvqYbmQ1/ltJWkAvJbg==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/middleware-sdk-s3@3.972.105':
-    resolution: {integrity: sha512-1y6tqHjLXZ9Hej8hb6Diqgf3WLQ6TupEe7orqZdNrIZWOuedxD7Halb4Cmz8u7mAGq4bJDzt8A58/m25UJFMNA==}
+  '@aws-sdk/middleware-sdk-s3@3.972.106':
+    resolution: {integrity: sha512-qrGFDUCAjSlHSGHOwMXmUzkbnx4tlcJmsoYTcGm7eCuKa9UFJ/0B/QhJIYhMV40ZNFWTtbqfzwliFFL2bsPAcg==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/nested-clients@3.998.16':
@@ -2791,7 +2791,7 @@ snapshots:
       typescript: 5.6.1-rc
       validate-npm-package-name: 5.0.1
 
-  '@aws-sdk/checksums@3.1003.5':
+  '@aws-sdk/checksums@3.1003.6':
     dependencies:
       '@aws-sdk/core': 3.982.8
       '@aws-sdk/types': 3.975.5
@@ -2812,12 +2812,12 @@ snapshots:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/client-s3@3.1204.0':
+  '@aws-sdk/client-s3@3.1205.0':
     dependencies:
-      '@aws-sdk/checksums': 3.1003.5
+      '@aws-sdk/checksums': 3.1003.6
       '@aws-sdk/core': 3.982.8
       '@aws-sdk/credential-provider-node': 3.973.9
-      '@aws-sdk/middleware-sdk-s3': 3.972.105
+      '@aws-sdk/middleware-sdk-s3': 3.972.106
       '@aws-sdk/signature-v4-multi-region': 3.996.59
       '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
@@ -2942,7 +2942,7 @@ snapshots:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/middleware-sdk-s3@3.972.105':
+  '@aws-sdk/middleware-sdk-s3@3.972.106':
     dependencies:
       '@aws-sdk/core': 3.982.8
       '@aws-sdk/signature-v4-multi-region': 3.996.59

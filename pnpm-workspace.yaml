@@ -7,7 +7,7 @@ pmOnFail: ignore
 # Every external version is pinned here, once.
 catalog:
   "@aws-sdk/client-dynamodb": 3.1205.0
-  "@aws-sdk/client-s3": 3.1204.0
+  "@aws-sdk/client-s3": 3.1205.0
   "@aws-sdk/credential-provider-node": 3.973.9
   asciichart: 1.5.25
   bloom-filters: 3.0.4
