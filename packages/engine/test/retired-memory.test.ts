@@ -7,9 +7,12 @@ import { Block, type Sst } from '@clortho/sst';
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { OpenFile } from '../src/cache/open-file.ts';
-import { type Epoch, RetiredMemory } from '../src/cache/retired-memory.ts';
+import { ANY_VIEW, type Epoch, RetiredMemory } from '../src/cache/retired-memory.ts';
+import type { Tables } from '../src/cache/tables.ts';
 import { type OpenOptions, open, type Store } from '../src/index.ts';
 import { Turns } from '../src/read/turns.ts';
+import { ScannedViews } from '../src/view/scanned-views.ts';
+import type { StoreView } from '../src/view/store-view.ts';
 import { rowsOf, text, versionsOf } from './support/answers.ts';
 import { hookedObjects, newBackends, newGate } from './support/backends.ts';
 import { noise } from './support/noise.ts';
@@ -24,9 +27,9 @@ class Freeable {
 }
 
 /** Returns so many blocks that were retired together: whoever has the list keeps it from being collected. */
-function retire(retired: RetiredMemory, count = 1): Freeable[] {
+function retire(retired: RetiredMemory, count = 1, listed?: number): Freeable[] {
   const blocks = Array.from({ length: count }, () => new Freeable());
-  retired.add(blocks);
+  retired.add(blocks, listed);
   return blocks;
 }
 
@@ -60,6 +63,55 @@ describe('epochs', () => {
       }),
       { numRuns: 1000 },
     );
+  });
+
+  it('a stand-in waits for those alone whose view may list it', async () => {
+    const kinds = fc.constantFrom('look', 'enter', 'enter blindly', 'leave', 'drop', 'retire', 'wait');
+    await fc.assert(
+      fc.asyncProperty(fc.array(fc.tuple(kinds, fc.nat()), { maxLength: 80, size: 'max' }), async (steps) => {
+        const retired = new RetiredMemory();
+        /** Each has dropped so many files. */
+        const views = [{ epoch: retired.now, drops: 0 }];
+        const reads: { readonly epoch: Epoch; readonly drops: number; readonly isLatest: boolean }[] = [];
+        const standing: { readonly listed: number; readonly drop: number }[] = [];
+        const files: { readonly blocks: Freeable[]; readonly must: object[]; readonly may: object[] }[] = [];
+        let drops = 0;
+        for (const [kind, number] of steps) {
+          if (kind === 'look') views.push({ epoch: retired.now, drops });
+          if (kind === 'enter blindly') reads.push({ epoch: retired.enter(), drops: 0, isLatest: false });
+          if (kind === 'enter')
+            for (const view of views.slice(-1 - (number % 2)).slice(0, 1))
+              reads.push({
+                epoch: retired.enter(view.epoch),
+                drops: view.drops,
+                isLatest: view.drops === drops,
+              });
+          if (kind === 'leave')
+            for (const { epoch } of reads.splice(number % reads.length, 1)) retired.leave(epoch);
+          if (kind === 'drop') standing.push({ listed: retired.noteDrop(), drop: drops++ });
+          if (kind === 'retire')
+            for (const { listed, drop } of standing.splice(number % standing.length, 1)) {
+              const must = reads.filter((read) => read.drops <= drop);
+              const may = reads.filter((read) => read.drops <= drop || !read.isLatest);
+              files.push({ blocks: retire(retired, 1, listed), must, may });
+            }
+          if (kind !== 'wait') continue;
+          await Promise.resolve();
+          for (const { blocks, must, may } of files) {
+            if (reads.some((read) => must.includes(read))) expect(freedOf(blocks)).toBe(0);
+            if (!reads.some((read) => may.includes(read))) expect(freedOf(blocks)).toBe(1);
+          }
+        }
+      }),
+      { numRuns: 2000 },
+    );
+  });
+
+  it('nothing is known of a view that is not the newest any more', () => {
+    const retired = new RetiredMemory();
+    const [older, newest] = [{}, {}] as [StoreView, StoreView];
+    const scanned = new ScannedViews({ retired } as Tables, () => newest);
+    expect([scanned.epochOf(older), scanned.epochOf(newest)]).toEqual([ANY_VIEW, retired.now]);
   });
 
   it('few files wait, and few blocks are freed in one turn', async () => {

@@ -1,10 +1,14 @@
 /** Between the commit of a merge and the decoding of its outputs, its inputs answer: what the outputs would, and at nobody's expense. */
+import { setImmediate } from 'node:timers/promises';
 import { ClorthoError } from '@clortho/base';
+import { Block } from '@clortho/sst';
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { RetiredMemory } from '../src/cache/retired-memory.ts';
 import { NOT_RESIDENT, type OpenOptions, type Operation, open, type Store } from '../src/index.ts';
+import { Turns } from '../src/read/turns.ts';
 import { text } from './support/answers.ts';
-import { hookedObjects, hookedRegisters, newBackends } from './support/backends.ts';
+import { hookedObjects, hookedRegisters, newBackends, newGate } from './support/backends.ts';
 
 const ROWS = 750;
 const ALL = Array.from({ length: ROWS }, (_, row) => row);
@@ -70,6 +74,7 @@ async function newScene({
       const wrong = found.filter((value, row) => value !== NOT_RESIDENT && text(value) !== model.get(row));
       return { cold: found.filter((value) => value === NOT_RESIDENT).length, wrong: wrong.length };
     },
+    values: () => ALL.map((row) => model.get(row)),
     [Symbol.asyncDispose]: () => store.close(),
   };
 }
@@ -139,6 +144,65 @@ it('a merge that could not be committed does not hold its inputs beyond the next
   isRefusing = false;
   await scene.store.compact();
   expect(await bytesOf(scene.store)).toBeLessThan(before + FILE_BYTES);
+});
+
+describe('a scan that has its first rows while inputs stand in', () => {
+  /** Merges under a scan that `begin` is asked for before, and that goes on afterwards. Returns how many retired blocks have waited for it. */
+  async function heldBy(begin: (store: Store) => Promise<() => AsyncIterator<{ value: Uint8Array }>>) {
+    await using scene = await newScene();
+    await scene.write('put', every(50));
+    const add = vi.spyOn(RetiredMemory.prototype, 'add');
+    onTestFinished(() => add.mockRestore());
+    const held = async (): Promise<number> => {
+      await setImmediate();
+      const pieces = add.mock.calls.flatMap(([some]) => some);
+      return pieces.filter((piece) => piece instanceof Block && piece.keyBytes.length > 0).length;
+    };
+    const start = await begin(scene.store);
+    const values: unknown[] = [];
+    let rows: AsyncIterator<{ value: Uint8Array }> | undefined;
+    const step = async (): Promise<boolean> => {
+      const { done, value } = await (rows ??= start()).next();
+      if (done !== true) values.push(text(value.value));
+      return done !== true;
+    };
+    await scene.compact(() => rows === undefined && step());
+    const count = await held();
+    while (await step());
+    expect(values).toEqual(scene.values());
+    expect(await held()).toBe(0);
+    return count;
+  }
+
+  it('holds none of them if its view has the outputs', async () => {
+    expect(await heldBy(async (store) => () => store.scan()[Symbol.asyncIterator]())).toBe(0);
+  });
+
+  it('holds them if it has waited for its turn since before the commit', async () => {
+    const count = await heldBy(async (store) => {
+      const gate = newGate();
+      const spies = [
+        vi.spyOn(Turns.prototype, 'goOn').mockReturnValue(Promise.resolve()),
+        vi.spyOn(Turns.prototype, 'queueScan').mockImplementationOnce(() => gate.wait()),
+      ];
+      const rows = store.scan()[Symbol.asyncIterator]();
+      const first = [rows.next()];
+      await gate.reached.finally(() => spies.forEach((spy) => void spy.mockRestore()));
+      return () => {
+        gate.open();
+        return { next: () => first.pop() ?? rows.next() };
+      };
+    });
+    expect(count).toBeGreaterThan(ROWS / 4);
+  });
+
+  it('holds them if it reads a snapshot of before', async () => {
+    const count = await heldBy(async (store) => {
+      const snapshot = await store.snapshot();
+      return () => snapshot.scan()[Symbol.asyncIterator]();
+    });
+    expect(count).toBeGreaterThan(ROWS / 4);
+  });
 });
 
 it('no answer is wrong, whatever was merged, in parts or under bounds that are all alike', async () => {

@@ -6,9 +6,11 @@
  *     reads      ├─── a ──────┼──┤   ├── b ─────┼────┤
  *     retired                 ▲  freed          ▲    freed
  *
+ * A stand-in is retired long after the views have dropped it. Scans of later views cannot find it, and it does not wait for them.
+ *
  * Invariants:
  * - Whoever has a cached block, or a view of one, while anything else may run has entered an epoch before, and leaves it afterwards.
- * - A block is freed only after it has left the cache and the index, and all who had entered by then have left; never on the stack of a read.
+ * - A block is freed only after it has left the cache and the index, and all have left who had entered by then and could find it; never on the stack of a read.
  * - No block is kept alive here. A read that is never ended counts until it is collected; what waits for it is V8's to free meanwhile.
  */
 
@@ -16,6 +18,9 @@
 const WAITING_MAX = 256;
 /** … and so are blocks beyond so many at a time: each takes 1–2 µs. */
 const FREED_MAX = 2048;
+
+/** In place of the epoch in which a view was the newest, if that is not known. */
+export const ANY_VIEW = -1;
 
 /** A block, or a whole file. */
 export interface Freeable {
@@ -31,52 +36,63 @@ interface Tally {
 /** What a read holds between {@link RetiredMemory.enter} and {@link RetiredMemory.leave}. Once it is over, nobody else does. */
 export interface Epoch {
   readonly tally: Tally;
+  readonly of: Reads;
 }
 
-/** What a file has left, and the last epoch in which that could be found. */
+/** What a file has left, the last epoch in which that could be found, and the last in which the newest view listed it. */
 interface Retired {
-  readonly epoch: number;
+  readonly found: number;
+  readonly listed: number;
   readonly pieces: WeakRef<readonly Freeable[]>;
 }
 
 /** See the module. */
 export class RetiredMemory {
-  #now = epochOf(0);
-  /** Of epochs that are over and have reads, the oldest first. */
-  readonly #read = new Set<Tally>();
-  readonly #abandoned = new FinalizationRegistry<Tally>((tally) => this.#end(tally));
+  readonly #ofAnyView = new Reads(() => this.#freeSoon());
+  /** Their views had no stand-in that was dropped when they entered. */
+  readonly #ofLaterViews = new Reads(() => this.#freeSoon());
+  #now = 0;
+  #lastDrop = ANY_VIEW;
   /** The oldest first. */
-  readonly #waiting: Retired[] = [];
+  #waiting: Retired[] = [];
   #isDue = false;
 
-  /** Keeps all blocks that are cached from now on intact, until the epoch is left. */
-  enter(): Epoch {
-    this.#now.tally.reads += 1;
+  /** The number of this epoch. */
+  get now(): number {
     return this.#now;
+  }
+
+  /** Keeps all blocks that are cached from now on intact, until the epoch is left: for a read of a view that was the newest in `viewEpoch`, or of later ones. */
+  enter(viewEpoch: number = ANY_VIEW): Epoch {
+    return (viewEpoch > this.#lastDrop ? this.#ofLaterViews : this.#ofAnyView).enter();
   }
 
   /** Once for each {@link enter}. */
   leave(epoch: Epoch): void {
-    epoch.tally.reads -= 1;
-    if (epoch !== this.#now && epoch.tally.reads === 0) this.#end(epoch.tally);
+    epoch.of.leave(epoch);
+  }
+
+  /** Hears that the newest view does not list a file any more that is retired later. Returns `listed` for {@link add}. */
+  noteDrop(): number {
+    this.#lastDrop = this.#turn();
+    return this.#lastDrop;
   }
 
   /** Takes what a file has left, which nobody can find any more. */
-  add(pieces: readonly Freeable[]): void {
+  add(pieces: readonly Freeable[], listed?: number): void {
     if (pieces.length === 0) return;
-    const { tally } = this.#now;
-    if (tally.reads > 0) {
-      this.#read.add(tally);
-      this.#abandoned.register(this.#now, tally);
-    }
-    this.#now = epochOf(tally.number + 1);
-    if (this.#waiting.push({ epoch: tally.number, pieces: new WeakRef(pieces) }) > WAITING_MAX)
+    const found = this.#turn();
+    if (this.#waiting.push({ found, listed: listed ?? found, pieces: new WeakRef(pieces) }) > WAITING_MAX)
       this.#waiting.shift();
     this.#freeSoon();
   }
 
-  #end(tally: Tally): void {
-    if (this.#read.delete(tally)) this.#freeSoon();
+  /** Returns the epoch that it has ended. */
+  #turn(): number {
+    this.#now += 1;
+    this.#ofAnyView.turnTo(this.#now);
+    this.#ofLaterViews.turnTo(this.#now);
+    return this.#now - 1;
   }
 
   /** A read that does not wait has entered nothing, and its merge operator may end a scan. */
@@ -87,10 +103,12 @@ export class RetiredMemory {
 
   #free(): void {
     this.#isDue = false;
-    const [oldest = this.#now.tally] = this.#read;
-    const held = this.#waiting.findIndex(({ epoch }) => epoch >= oldest.number);
+    const [any, later] = [this.#ofAnyView.oldest, this.#ofLaterViews.oldest];
+    const isHeld = ({ found, listed }: Retired): boolean => any <= found || later <= listed;
+    const due = this.#waiting.filter((retired) => !isHeld(retired));
+    this.#waiting = this.#waiting.filter(isHeld);
     let left = FREED_MAX;
-    for (const { pieces } of this.#waiting.splice(0, held < 0 ? WAITING_MAX : held)) {
+    for (const { pieces } of due) {
       const some = pieces.deref()?.slice(0, left) ?? [];
       for (const piece of some) piece.free();
       left -= some.length;
@@ -98,6 +116,45 @@ export class RetiredMemory {
   }
 }
 
-function epochOf(number: number): Epoch {
-  return { tally: { number, reads: 0 } };
+/** Reads of one kind that are under way, by their epochs. */
+class Reads {
+  #now: Epoch = { tally: { number: 0, reads: 0 }, of: this };
+  /** Of epochs that are over and have reads, the oldest first. */
+  readonly #over = new Set<Tally>();
+  readonly #abandoned = new FinalizationRegistry<Tally>((tally) => this.#end(tally));
+  readonly #onEnd: () => void;
+
+  /** `onEnd` hears that the last read has left an epoch that is over. */
+  constructor(onEnd: () => void) {
+    this.#onEnd = onEnd;
+  }
+
+  /** The first epoch that has reads, or else this one. */
+  get oldest(): number {
+    const [oldest = this.#now.tally] = this.#over;
+    return oldest.number;
+  }
+
+  enter(): Epoch {
+    this.#now.tally.reads += 1;
+    return this.#now;
+  }
+
+  leave(epoch: Epoch): void {
+    epoch.tally.reads -= 1;
+    if (epoch !== this.#now && epoch.tally.reads === 0) this.#end(epoch.tally);
+  }
+
+  turnTo(number: number): void {
+    const { tally } = this.#now;
+    if (tally.reads > 0) {
+      this.#over.add(tally);
+      this.#abandoned.register(this.#now, tally);
+    }
+    this.#now = { tally: { number, reads: 0 }, of: this };
+  }
+
+  #end(tally: Tally): void {
+    if (this.#over.delete(tally)) this.#onEnd();
+  }
 }

@@ -18,10 +18,14 @@ export interface LookupFiles {
   readonly current: readonly CompactionFile[];
 }
 
-/** How often an input is held, and the entries by which it was to be forgotten meanwhile. */
-interface Hold {
+/** An input that stands in. */
+export interface Hold {
+  /** For so many merges. */
   count: number;
+  /** The entries by which it was to be forgotten meanwhile. */
   readonly dropped: Set<FileEntry>;
+  /** Once the newest view has dropped it, the last epoch in which that listed it. */
+  listed: number | undefined;
 }
 
 /** See the module. Files are named by their ids. */
@@ -41,25 +45,23 @@ export class StandIns {
     for (const output of outputs) this.#byOutput.set(output, { delta, current });
     for (const { id } of inputs) {
       const hold = this.#holds.get(id);
-      if (hold === undefined) this.#holds.set(id, { count: 1, dropped: new Set() });
+      if (hold === undefined) this.#holds.set(id, { count: 1, dropped: new Set(), listed: undefined });
       else hold.count += 1;
     }
   }
 
-  /** Tells whether a file that is to be forgotten has to wait for its release. */
-  defers(file: FileEntry): boolean {
-    const hold = this.#holds.get(file.id);
-    hold?.dropped.add(file);
-    return hold !== undefined;
+  /** Returns the hold of a file that has to wait for its release before it is forgotten. */
+  holdOf(input: string): Hold | undefined {
+    return this.#holds.get(input);
   }
 
-  /** Lets go of an input. Returns what is to be forgotten now. */
-  release(input: string): FileEntry[] {
+  /** Lets go of an input. Returns its hold if that has ended. */
+  release(input: string): Hold | undefined {
     const hold = this.#holds.get(input) as Hold;
     hold.count -= 1;
-    if (hold.count > 0) return [];
+    if (hold.count > 0) return undefined;
     this.#holds.delete(input);
-    return [...hold.dropped];
+    return hold;
   }
 
   /** Has an output answer for itself. */

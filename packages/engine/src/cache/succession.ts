@@ -206,7 +206,7 @@ export class Succession {
     for (let next = this.#standing.at(-1); next !== undefined; next = this.#standing.at(-1)) {
       if (key !== undefined && isBelowUpper(next, key) && !tables.blocks.isTight) return;
       this.#standing.pop();
-      tables.forget(tables.standIns.release(next.id));
+      tables.release(next);
     }
   }
 
@@ -263,7 +263,8 @@ export class Succession {
 
   /** No more are wanted than there is `room` for. */
   async #ranksOf(file: FileEntry, sst: Sst, room: number): Promise<Rank[]> {
-    const ranks = new Array<Rank>(file.blocks).fill('absent');
+    // Not by `fill`: here that makes V8 give up the code of most functions that use arrays.
+    const ranks = Array.from({ length: file.blocks }, (): Rank => 'absent');
     const pace = new Pace(this.#context.clock, 16, SLICE_MS);
     for (let ordinal = 0, left = room; ordinal < file.blocks && left > 0 && !this.#isOver; ordinal += 1) {
       ranks[ordinal] = this.#inheritance.rankOf(file, sst, ordinal);

@@ -80,17 +80,31 @@ export class Tables {
     return tier === 'delta' && !this.#isLog(family);
   }
 
-  /** Forgets files that no new view will ask for; again, if an old one has. Stand-ins stay in memory until they are released. */
+  /** Forgets files; again, if an old view has asked for them. Stand-ins stay in memory until they are released. */
   forget(files: readonly FileEntry[]): void {
     this.files.forget(files);
     for (const file of files) {
-      const number = this.standIns.defers(file) ? undefined : this.#numbers.forget(file);
-      if (number === undefined) continue;
-      this.openings.forget(file.id);
-      const whole = this.openFiles.forget(number);
-      const blocks = this.blocks.forget(file, number);
-      this.retired.add(whole === undefined ? blocks : [whole, ...blocks]);
+      const hold = this.standIns.holdOf(file.id);
+      if (hold === undefined) this.#retire(file, undefined);
+      else hold.dropped.add(file);
     }
+  }
+
+  /** As {@link forget}, of files that the newest view does not list. */
+  drop(files: readonly FileEntry[]): void {
+    for (const { id } of files) {
+      const hold = this.standIns.holdOf(id);
+      if (hold !== undefined) hold.listed ??= this.retired.noteDrop();
+    }
+    this.forget(files);
+  }
+
+  /** Lets go of a stand-in, once for each merge that holds it. */
+  release({ id }: Pick<FileEntry, 'id'>): void {
+    const hold = this.standIns.release(id);
+    if (hold === undefined) return;
+    this.files.forget([...hold.dropped]);
+    for (const file of hold.dropped) this.#retire(file, hold.listed);
   }
 
   /**
@@ -110,5 +124,14 @@ export class Tables {
   clear(): void {
     this.blocks.clear();
     this.openFiles.cache.clear();
+  }
+
+  #retire(file: FileEntry, listed: number | undefined): void {
+    const number = this.#numbers.forget(file);
+    if (number === undefined) return;
+    this.openings.forget(file.id);
+    const whole = this.openFiles.forget(number);
+    const blocks = this.blocks.forget(file, number);
+    this.retired.add(whole === undefined ? blocks : [whole, ...blocks], listed);
   }
 }

@@ -26,7 +26,7 @@ import {
 import { NO_FILES, type ShardState, settledTimestamp, shardPosition } from '@clortho/manifest';
 import { BLOCKED, END, ROW, type Step } from '@clortho/sst';
 import type { PruneReport, ScanOptions } from '../api.ts';
-import type { Epoch } from '../cache/retired-memory.ts';
+import { ANY_VIEW, type Epoch } from '../cache/retired-memory.ts';
 import type { Tables } from '../cache/tables.ts';
 import type { Family } from '../catalog/family.ts';
 import { finishesWithin } from '../finishes-within.ts';
@@ -126,6 +126,8 @@ export class RangeScan {
   #hasEntered = false;
   /** From its first shard until it is closed: rows that were gathered are references to blocks. */
   #epoch: Epoch | undefined;
+  /** In which its first view was the newest. */
+  readonly #viewEpoch: number;
   #rest: KeyInterval;
   /** Rows that may still be returned. */
   #left: number;
@@ -157,6 +159,7 @@ export class RangeScan {
     this.#options = options;
     this.#matching = options.prune && new MatchingRows(context, options.prune, options.signal);
     this.#first = view;
+    this.#viewEpoch = context.source.scanned?.epochOf(view) ?? ANY_VIEW;
     this.#timestamp = timestamp;
     this.#range = range;
     this.#beginningsLeft = timestamp === undefined ? RESTARTS_MAX : 0;
@@ -381,7 +384,7 @@ export class RangeScan {
     for (; this.#done <= Math.max(one, other); this.#done += 1) {
       const range = this.#rangeAt(this.#done);
       if (range === undefined) continue;
-      this.#epoch ??= this.#context.tables.retired.enter();
+      this.#epoch ??= this.#context.tables.retired.enter(this.#viewEpoch);
       this.#shard = new ShardScan(range, this.#context.gaps);
       if (this.#restarts === undefined) this.#shard.resumeReadAhead(this.#blocksAhead());
       return this.#shard;

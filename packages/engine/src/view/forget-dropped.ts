@@ -28,7 +28,7 @@ export function forgetDropped(
   // Shards that were one share files until each has merged its part.
   if (after.shards.length > 1) deleteListed(gone, after);
   for (const view of others) deleteListed(gone, view);
-  tables.forget([...gone.values()]);
+  tables.drop([...gone.values()]);
   tables.forgetStrays(() => new Set(listedIn(after)));
 }
 

@@ -6,6 +6,7 @@
  * - No view is kept alive here: a scan that is dropped without being closed counts until its view is collected.
  */
 
+import { ANY_VIEW } from '../cache/retired-memory.ts';
 import type { Tables } from '../cache/tables.ts';
 import { forgetDropped } from './forget-dropped.ts';
 import type { StoreView } from './store-view.ts';
@@ -27,6 +28,11 @@ export class ScannedViews {
   constructor(tables: Tables, newest: () => StoreView) {
     this.#tables = tables;
     this.#newest = newest;
+  }
+
+  /** Returns an epoch in which a view was the newest, if it still is. */
+  epochOf(view: StoreView): number {
+    return view === this.#newest() ? this.#tables.retired.now : ANY_VIEW;
   }
 
   /** Hears that a scan goes on in a view. */
