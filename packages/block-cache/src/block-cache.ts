@@ -36,6 +36,8 @@ export interface BlockCacheOptions<V> {
   readonly ghostEntriesMax?: number | undefined;
   /** Is told of every value that is found, taken in, not admitted or removed. */
   readonly curve?: MissCurve | undefined;
+  /** Is given each value that counts among the `evictions`, as it goes. It must neither throw nor use the cache. */
+  readonly onEvict?: ((value: V) => void) | undefined;
 }
 
 /** Makes a value. `signal` aborts when nobody waits for it any more; there is none where somebody will in any case. */
@@ -145,10 +147,10 @@ export interface BlockCache<V> {
  * @throws {ClorthoError} `CLORTHO_INVALID` if a limit is not a non-negative integer.
  */
 export function blockCache<V>(options: BlockCacheOptions<V>): BlockCache<V> {
-  const { weigh, ghostEntriesMax, curve } = options;
+  const { weigh, ghostEntriesMax, curve, onEvict } = options;
   requireLimit('bytesMax', options.bytesMax);
   if (ghostEntriesMax !== undefined) requireLimit('ghostEntriesMax', ghostEntriesMax);
-  const resident = s3Fifo<V>(options.bytesMax, ghostEntriesMax);
+  const resident = s3Fifo<V>(options.bytesMax, ghostEntriesMax, onEvict);
   const flights = new Map<number, Flight<V>>();
   const doorkeeper = new Doorkeeper();
   let hits = 0;

@@ -71,7 +71,11 @@ export function invalidKey(key: number): ClorthoError {
 }
 
 /** Returns an empty cache of `firstBytesMax`, remembering at most `ghostEntriesMax` evicted keys. */
-export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undefined): S3Fifo<V> {
+export function s3Fifo<V>(
+  firstBytesMax: number,
+  ghostEntriesMax: number | undefined,
+  onEvict?: (value: V) => void,
+): S3Fifo<V> {
   const known = keyTable<Entry<V>>();
   const small = entryQueue<V>();
   const main = entryQueue<V>();
@@ -117,13 +121,18 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
     while (hasTooManyGhosts()) forget(ghosts.oldest as Entry<V>);
   };
 
+  const noteEviction = (entry: Entry<V>): void => {
+    evictions += 1;
+    onEvict?.(entry.value as V);
+  };
+
   const evictFromSmall = (entry: Entry<V>): void => {
     if (entry.uses >= USES_TO_PROMOTE) {
       entry.uses = 0;
       move(entry, main);
       return;
     }
-    evictions += 1;
+    noteEviction(entry);
     haunt(entry);
   };
 
@@ -133,7 +142,7 @@ export function s3Fifo<V>(firstBytesMax: number, ghostEntriesMax: number | undef
       move(entry, main);
       return;
     }
-    evictions += 1;
+    noteEviction(entry);
     forget(entry);
   };
 

@@ -128,6 +128,35 @@ describe('any sequence of steps', () => {
     );
   });
 
+  it('gives away each value that others push out, once, and none that was deleted or replaced', async () => {
+    const kind = fc.constantFrom('set', 'set', 'get', 'get', 'delete', 'shed', 'resize');
+    const steps = fc.array(fc.record({ kind, key: fc.nat(7), weight }), { maxLength: 60, size: 'max' });
+    await fc.assert(
+      fc.property(fc.nat(60), steps, (bytesMax, all) => {
+        const evicted: Block[] = [];
+        const cache = blockCache<Block>({
+          bytesMax,
+          weigh: (block) => block.weight,
+          onEvict: (block) => evicted.push(block),
+        });
+        const held = new Map<number, Block>();
+        for (const [serial, { kind, key, weight }] of all.entries()) {
+          if (kind === 'set' || kind === 'delete') held.delete(key);
+          const block = { serial, weight };
+          if (kind === 'set') cache.set(key, block);
+          else if (kind === 'get' || kind === 'delete') cache[kind](key);
+          else cache[kind](weight);
+          const gone = [...held].filter(([one]) => !cache.has(one));
+          expect(evicted.splice(0).sort((left, right) => left.serial - right.serial)).toEqual(
+            gone.map(([, value]) => value),
+          );
+          for (const [one] of gone) held.delete(one);
+          if (kind === 'set' && cache.has(key)) held.set(key, block);
+        }
+      }),
+    );
+  });
+
   it('lends what no value takes, and takes it back before any is evicted', async () => {
     const kind = fc.constantFrom('set', 'set', 'lend', 'delete');
     const steps = fc.array(fc.record({ kind, key: fc.nat(7), weight }), { maxLength: 60, size: 'max' });

@@ -1,4 +1,4 @@
-/** The blocks of merged files, and those that were kept whole, are freed at once, and never under a read. */
+/** Evicted blocks, those of merged files, and those that were kept whole, are freed at once, and never under a read. */
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -107,6 +107,20 @@ describe('epochs', () => {
     );
   });
 
+  it('a read that joins an earlier epoch holds what was retired since', async () => {
+    const retired = new RetiredMemory();
+    const host = retired.enter();
+    const blocks = retire(retired);
+    const rider = retired.join(retired.enter(), host);
+    expect(retired.join(host, retired.enter())).toBe(host);
+    retired.leave(host);
+    await setImmediate();
+    expect(freedOf(blocks)).toBe(0);
+    retired.leave(rider);
+    await setImmediate();
+    expect(freedOf(blocks)).toBe(1);
+  });
+
   it('nothing is known of a view that is not the newest any more', () => {
     const retired = new RetiredMemory();
     const [older, newest] = [{}, {}] as [StoreView, StoreView];
@@ -178,20 +192,52 @@ const reads: Record<string, (store: Store, dawdle: Dawdle) => Promise<unknown>> 
 };
 
 describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the kind $kind', ({ kind }) => {
+  async function written(): Promise<ReturnType<typeof newBackends>> {
+    const backends = newBackends();
+    await using writer = await open('memory:', { ...options, ...backends });
+    for (const [at, run] of RUNS.entries()) {
+      const entries = KEYS.map((key) => ({ type: kind, key, value: operandOf(key, run) }));
+      await writer.write(entries, { timestamp: at + 1 });
+    }
+    return backends;
+  }
+
+  it.each(Object.entries(reads))('%s answers the same wherever others evict its blocks', async (_, read) => {
+    const backends = await written();
+    await using roomy = await open('memory:', { ...options, ...backends });
+    const answer = await read(roomy, () => undefined);
+    const add = vi.spyOn(RetiredMemory.prototype, 'add');
+    onTestFinished(() => add.mockRestore());
+    for (let waits = 0, hasWaited = true; hasWaited; waits += 1) {
+      const gate = newGate();
+      let left = waits;
+      const wait: Dawdle = () => (left-- === 0 ? gate.wait() : undefined);
+      const objects = hookedObjects(backends.objects, async (call) => (call === 'get' ? wait() : undefined));
+      await using store = await open('memory:', { ...options, ...backends, objects, cacheBytes: 8192 });
+      add.mockClear();
+      const reading = read(store, wait);
+      hasWaited = await Promise.race([gate.reached.then(() => true), reading.then(() => false)]);
+      left = -1;
+      // One that shares the request that waits goes on later.
+      const others = KEYS.map((key) => versionsOf(store.history(key)));
+      for (let turn = 0; turn < 20; turn += 1) await setImmediate();
+      gate.open();
+      expect(await reading, `waits=${waits}`).toEqual(answer);
+      await Promise.all(others);
+      await setImmediate();
+      const blocks = add.mock.calls.flatMap(([some]) => some) as Block[];
+      expect(blocks.length).toBeGreaterThan(0);
+      expect(blocks.filter(({ keyBytes }) => keyBytes.length > 0)).toEqual([]);
+    }
+  });
+
   it.each(Object.entries(reads))('%s answers the same wherever a merge overtakes it', async (_, read) => {
     const add = vi.spyOn(RetiredMemory.prototype, 'add');
     onTestFinished(() => add.mockRestore());
 
     /** Merges all files while the read waits for the so-manieth time, for a request or its consumer; afterwards if it never does. */
     const overtaken = async (waits: number): Promise<{ answer: unknown; hasWaited: boolean }> => {
-      const backends = newBackends();
-      {
-        await using writer = await open('memory:', { ...options, ...backends });
-        for (const [at, run] of RUNS.entries()) {
-          const entries = KEYS.map((key) => ({ type: kind, key, value: operandOf(key, run) }));
-          await writer.write(entries, { timestamp: at + 1 });
-        }
-      }
+      const backends = await written();
       const gate = newGate();
       let left = -1;
       const wait: Dawdle = () => (left-- === 0 ? gate.wait() : undefined);

@@ -5,11 +5,14 @@ import type { Block } from '@clortho/sst';
 import { curveOfShares, SHARES, type Shareholder, shareOf } from './cache-balance.ts';
 import type { FileNumbers } from './file-numbers.ts';
 import { HashIndex } from './hash-index.ts';
+import type { RetiredMemory } from './retired-memory.ts';
 
 /** The part of the memory that readers may fill between two steps of a succession, … */
 const TIGHT_FRACTION = 1 / 64;
 /** … and while a merge into base is under way. */
 const SHORT_FRACTION = 1 / 16;
+/** Evicted blocks are retired together, when they come to this part of it. */
+const EVICTED_FRACTION = 1 / 256;
 /** Blocks have neighbouring keys, of which a few are an even sample. */
 const SAMPLED_PER_SHARE = 16;
 
@@ -22,16 +25,21 @@ export class CachedBlocks implements Shareholder {
   readonly index: HashIndex;
   readonly #cacheBytes: number;
   readonly #numbers: FileNumbers;
+  readonly #retired: RetiredMemory;
+  #evicted: Block[] = [];
+  #evictedBytes = 0;
 
   /** Begins with all shares but one. */
-  constructor(cacheBytes: number, numbers: FileNumbers) {
+  constructor(cacheBytes: number, numbers: FileNumbers, retired: RetiredMemory) {
     this.#cacheBytes = cacheBytes;
     this.#numbers = numbers;
+    this.#retired = retired;
     this.curve = curveOfShares(shareOf(cacheBytes), SAMPLED_PER_SHARE);
     this.cache = blockCache<Block>({
       bytesMax: this.#bytesOf(SHARES - 1),
       weigh: (block) => block.weight,
       curve: this.curve,
+      onEvict: (block) => this.#retire(block),
     });
     this.index = new HashIndex(this.cache);
   }
@@ -122,6 +130,16 @@ export class CachedBlocks implements Shareholder {
   clear(): void {
     this.index.clear();
     this.cache.clear();
+    this.#evicted = [];
+  }
+
+  #retire(block: Block): void {
+    this.#evicted.push(block);
+    this.#evictedBytes += block.weight;
+    if (this.#evictedBytes < EVICTED_FRACTION * this.#cacheBytes) return;
+    this.#retired.add(this.#evicted);
+    this.#evicted = [];
+    this.#evictedBytes = 0;
   }
 
   #spareBytes(): number {

@@ -1,5 +1,5 @@
 /**
- * The blocks of forgotten files, and those that were kept whole, on their way out of memory: by epochs (Fraser, "Practical lock-freedom", 2004). Left to V8, some 70 MiB of
+ * Blocks that were evicted, those of forgotten files, and such files that were kept whole, on their way out of memory: by epochs (Fraser, "Practical lock-freedom", 2004). Left to V8, some 70 MiB of
  * them would wait for a full collection, and the allocator would keep that much for good.
  *
  *     epoch      1            2                 3
@@ -10,11 +10,12 @@
  *
  * Invariants:
  * - Whoever has a cached block, or a view of one, while anything else may run has entered an epoch before, and leaves it afterwards.
+ *   Who is handed one by another read joins the epoch of that.
  * - A block is freed only after it has left the cache and the index, and all have left who had entered by then and could find it; never on the stack of a read.
  * - No block is kept alive here. A read that is never ended counts until it is collected; what waits for it is V8's to free meanwhile.
  */
 
-/** So many files wait; older ones are left to V8, … */
+/** So many files, or sets of evicted blocks, wait; older ones are left to V8, … */
 const WAITING_MAX = 256;
 /** … and so are blocks beyond so many at a time: each takes 1–2 µs. */
 const FREED_MAX = 2048;
@@ -39,7 +40,7 @@ export interface Epoch {
   readonly of: Reads;
 }
 
-/** What a file has left, the last epoch in which that could be found, and the last in which the newest view listed it. */
+/** What was retired together, the last epoch in which that could be found, and the last in which the newest view listed it. */
 interface Retired {
   readonly found: number;
   readonly listed: number;
@@ -67,6 +68,14 @@ export class RetiredMemory {
     return (viewEpoch > this.#lastDrop ? this.#ofLaterViews : this.#ofAnyView).enter();
   }
 
+  /** Returns the earlier of two epochs of one kind in place of its `own`, for a read that takes a block from one that is in the `other`. */
+  join(own: Epoch, other: Epoch): Epoch {
+    if (own.tally.number <= other.tally.number) return own;
+    other.tally.reads += 1;
+    this.leave(own);
+    return other;
+  }
+
   /** Once for each {@link enter}. */
   leave(epoch: Epoch): void {
     epoch.of.leave(epoch);
@@ -78,7 +87,7 @@ export class RetiredMemory {
     return this.#lastDrop;
   }
 
-  /** Takes what a file has left, which nobody can find any more. */
+  /** Takes what nobody can find any more. */
   add(pieces: readonly Freeable[], listed?: number): void {
     if (pieces.length === 0) return;
     const found = this.#turn();

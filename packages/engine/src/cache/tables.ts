@@ -28,7 +28,7 @@ export class Tables {
   readonly written: WrittenFiles;
   readonly openFiles: OpenFiles;
   readonly blocks: CachedBlocks;
-  /** What forgotten files have left: who holds a block while others run enters an epoch here. */
+  /** What was evicted, and what forgotten files have left: who holds a block while others run enters an epoch here. */
   readonly retired: RetiredMemory = new RetiredMemory();
   /** What scans hold beside the cache. */
   readonly readAhead: ReadAheadBudget;
@@ -41,7 +41,7 @@ export class Tables {
   /** Creates an empty set. */
   constructor(context: TablesContext) {
     const numbers = this.#numbers;
-    const blocks = new CachedBlocks(context.cacheBytes, numbers);
+    const blocks = new CachedBlocks(context.cacheBytes, numbers, this.retired);
     const openFiles = new OpenFiles(context.tableBytes, numbers);
     const parts = { ...context, numbers, blocks, openFiles, readers: new FileReaders(context, blocks.cache) };
     this.clock = context.clock;

@@ -227,7 +227,11 @@ export class Lookup {
 
   /** The same, if `other` has just loaded that block. */
   follow(other: Lookup): boolean {
-    return this.#arrive(other.#cursor && this.#cursor?.follow(other.#cursor));
+    const step = other.#cursor && this.#cursor?.follow(other.#cursor);
+    // It may have been evicted before this one began.
+    if (step !== undefined)
+      this.#epoch = this.#open().tables.retired.join(this.#epoch as Epoch, other.#epoch as Epoch);
+    return this.#arrive(step);
   }
 
   /**

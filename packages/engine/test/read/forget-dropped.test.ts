@@ -26,8 +26,8 @@ function idsIn({ shards }: StoreView): string[] {
 
 function forgotten(before: StoreView, after: StoreView, others: readonly StoreView[] = []): string[] {
   const ids: string[] = [];
-  const tables: Pick<Tables, 'forget' | 'forgetStrays'> = {
-    forget: (files) => void ids.push(...files.map(({ id }) => id)),
+  const tables: Pick<Tables, 'drop' | 'forgetStrays'> = {
+    drop: (files) => void ids.push(...files.map(({ id }) => id)),
     forgetStrays: () => undefined,
   };
   forgetDropped(tables as Tables, before, after, others);
