@@ -11,7 +11,7 @@
  * files gives each file a range of keys, e.g. `file * 2 ** 21 + block`, and drops a file with one
  * {@link BlockCache.deleteRange}.
  *
- * A value is garbage collected, so whoever holds it may use it after its eviction. A pin is for what others must find, too.
+ * A value is garbage collected, so whoever holds it may use it after its eviction, unless `onEvict` does away with it. A pin is for what others must find, too.
  *
  * Invariants:
  * - The weights of cached values never sum to more than `bytesMax`; loads in flight do not count.
@@ -36,7 +36,7 @@ export interface BlockCacheOptions<V> {
   readonly ghostEntriesMax?: number | undefined;
   /** Is told of every value that is found, taken in, not admitted or removed. */
   readonly curve?: MissCurve | undefined;
-  /** Is given each value that counts among the `evictions`, as it goes. It must neither throw nor use the cache. */
+  /** Is given each value that counts among the `evictions`, as it goes: a loan has ended before. It must neither throw nor use the cache. */
   readonly onEvict?: ((value: V) => void) | undefined;
 }
 

@@ -163,8 +163,9 @@ describe('any sequence of steps', () => {
     await fc.assert(
       fc.property(fc.nat(60), steps, (bytesMax, all) => {
         const weigh = (block: Block): number => block.weight;
-        const [cache, plain] = [blockCache({ bytesMax, weigh }), blockCache({ bytesMax, weigh })];
         const loans = new Set<{ bytes: number }>();
+        const onEvict = (): void => expect(loans.size).toBe(0);
+        const [cache, plain] = [blockCache({ bytesMax, weigh, onEvict }), blockCache({ bytesMax, weigh })];
         const lent = (): number => [...loans].reduce((sum, { bytes }) => sum + bytes, 0);
         for (const [serial, { kind, key, weight }] of all.entries()) {
           const [before, lentBefore] = [cache.stats(), lent()];

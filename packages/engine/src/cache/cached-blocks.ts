@@ -131,6 +131,7 @@ export class CachedBlocks implements Shareholder {
     this.index.clear();
     this.cache.clear();
     this.#evicted = [];
+    this.#evictedBytes = 0;
   }
 
   #retire(block: Block): void {

@@ -11,7 +11,7 @@
  * as of no use once hardly any has been missed for long.
  *
  * Invariants:
- * - Blocks that the cache evicted, and those of files that were forgotten, are not held.
+ * - Blocks that the cache evicted, and those of files that were forgotten, are not held: they are freed, and the index is in no epoch.
  */
 import type { Hash64 } from '@clortho/base';
 import type { BlockCache, BlockCacheStats } from '@clortho/block-cache';
