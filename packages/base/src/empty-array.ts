@@ -22,3 +22,10 @@ export function arrayOfLength<T>(length: number): T[] {
   // Without `new`, V8 does not count it.
   return Array<T>(length);
 }
+
+/** Returns an array that has a value so many times. `fill` may change the shape of an array in place, and V8 then gives up the code of all that uses such arrays. */
+export function filledArray<T>(length: number, value: T): T[] {
+  const array = arrayOfLength<T>(length);
+  for (let at = 0; at < length; at += 1) array[at] = value;
+  return array;
+}

@@ -32,7 +32,7 @@ export {
 export { checksum } from './checksum.ts';
 export { type Clock, type SleepOptions, systemClock } from './clock.ts';
 export type { Cursor } from './cursor.ts';
-export { arrayOf, arrayOfLength, emptyArray } from './empty-array.ts';
+export { arrayOf, arrayOfLength, emptyArray, filledArray } from './empty-array.ts';
 export { ClorthoError, type ErrorCode, isClorthoError } from './errors.ts';
 export { fetched } from './fetched.ts';
 export { Flight } from './flight.ts';

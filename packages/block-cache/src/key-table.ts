@@ -16,6 +16,7 @@
  * - At most half of the slots are taken, so every probe ends at a free one.
  * - No free slot lies between a key's own slot and where it is: a removal shifts its followers back.
  */
+import { filledArray } from '@clortho/base';
 
 const SLOTS_MIN = 16;
 /** A table of so many keys is divided, into as many parts as these bits of the hash tell apart. */
@@ -78,7 +79,7 @@ export function keyTable<T>(): KeyTable<T> {
 /** The slots of a table, or of a part of one. Keys come with their {@link hash}. */
 class Slots<T> {
   #keys = new Float64Array(SLOTS_MIN).fill(Number.NaN);
-  #values = new Array<T | undefined>(SLOTS_MIN).fill(undefined);
+  #values = filledArray<T | undefined>(SLOTS_MIN, undefined);
   #taken = 0;
 
   get(key: number, hashed: number): T | undefined {
@@ -128,7 +129,7 @@ class Slots<T> {
 
   #grow(): void {
     const keys = new Float64Array(2 * this.#keys.length).fill(Number.NaN);
-    const values = new Array<T | undefined>(keys.length).fill(undefined);
+    const values = filledArray<T | undefined>(keys.length, undefined);
     this.forEach((key, value) => {
       const slot = find(keys, key, hash(key));
       keys[slot] = key;

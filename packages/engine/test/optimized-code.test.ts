@@ -28,6 +28,14 @@ it.each(['put', 'write', 'get', 'getMany', 'scan', 'chunks', 'history', 'transac
   },
 );
 
+it('a succession takes no code away that uses arrays, as `fill` does', () => {
+  const isLost = (...words: string[]): boolean =>
+    /<SharedFunctionInfo bystander>.*prototype chain changed/.test(
+      printedBy('merge-and-succeed.js', FLAGS, ...words),
+    );
+  expect([isLost(), isLost('fill')]).toEqual([false, true]);
+});
+
 it.each(['--async-context-frame', '--no-async-context-frame'])(
   'no blank keeps the request in which it was made: %s',
   (flag) => {

@@ -1,10 +1,13 @@
 /** Between the commit of a merge and the decoding of its outputs, its inputs answer: what the outputs would, and at nobody's expense. */
 import { setImmediate } from 'node:timers/promises';
-import { ClorthoError } from '@clortho/base';
+import { ClorthoError, systemClock } from '@clortho/base';
+import type { FileEntry } from '@clortho/manifest';
 import { Block } from '@clortho/sst';
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RetiredMemory } from '../src/cache/retired-memory.ts';
+import type { TablesContext } from '../src/cache/table-parts.ts';
+import { Tables } from '../src/cache/tables.ts';
 import { NOT_RESIDENT, type OpenOptions, type Operation, open, type Store } from '../src/index.ts';
 import { Turns } from '../src/read/turns.ts';
 import { text } from './support/answers.ts';
@@ -203,6 +206,17 @@ describe('a scan that has its first rows while inputs stand in', () => {
     });
     expect(count).toBeGreaterThan(ROWS / 4);
   });
+});
+
+it('a stand-in that is only forgotten, as the old end of a log is, may still be listed', () => {
+  const context = { clock: systemClock, cacheBytes: 0, tableBytes: 0, files: { forget: () => undefined } };
+  const tables = new Tables(context as unknown as TablesContext);
+  const file = { id: 'input', tier: 'delta' } as FileEntry;
+  tables.standIns.begin([file], ['output']);
+  tables.forget([file]);
+  expect(tables.standIns.holdOf(file.id)?.listed).toBeUndefined();
+  tables.drop([file]);
+  expect(tables.standIns.holdOf(file.id)?.listed).toBe(0);
 });
 
 it('no answer is wrong, whatever was merged, in parts or under bounds that are all alike', async () => {

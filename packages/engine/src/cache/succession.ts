@@ -14,7 +14,7 @@
  *   rate of compaction. A stretch whose turn comes while commits wait for compaction is left out.
  * - Nothing is left of outputs that were not committed, or not under the id that they were written with.
  */
-import { type Blank, blankOf, type Clock, Pace } from '@clortho/base';
+import { type Blank, blankOf, type Clock, filledArray, Pace } from '@clortho/base';
 import { type CompactionFile, compareUppers } from '@clortho/compaction';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import type { Sst } from '@clortho/sst';
@@ -263,8 +263,7 @@ export class Succession {
 
   /** No more are wanted than there is `room` for. */
   async #ranksOf(file: FileEntry, sst: Sst, room: number): Promise<Rank[]> {
-    // Not by `fill`: here that makes V8 give up the code of most functions that use arrays.
-    const ranks = Array.from({ length: file.blocks }, (): Rank => 'absent');
+    const ranks = filledArray<Rank>(file.blocks, 'absent');
     const pace = new Pace(this.#context.clock, 16, SLICE_MS);
     for (let ordinal = 0, left = room; ordinal < file.blocks && left > 0 && !this.#isOver; ordinal += 1) {
       ranks[ordinal] = this.#inheritance.rankOf(file, sst, ordinal);

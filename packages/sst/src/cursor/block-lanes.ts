@@ -6,7 +6,7 @@
  *
  * Invariant: an input is entered when it is first looked at. Of a thousand, a few rows concern a few.
  */
-import { type Blank, blankOf, compareSlices } from '@clortho/base';
+import { type Blank, blankOf, compareSlices, filledArray } from '@clortho/base';
 import type { Block } from '../block/block.ts';
 import { ROW, type Step } from '../row.ts';
 import type { BlockCursor } from './block-cursor.ts';
@@ -36,14 +36,14 @@ export class BlockLanes {
   /** Creates lanes for the inputs of a merge; borrows what the merge knows of them. */
   constructor(cursors: readonly BlockCursor[], steps: readonly Step[], numbers: Float64Array, stem: KeyStem) {
     if (!BlockLanes.#blank) BlockLanes.#blank = blankOf(BlockLanes, this);
-    this.blocks = new Array<Block | undefined>(cursors.length).fill(undefined);
+    this.blocks = filledArray<Block | undefined>(cursors.length, undefined);
     this.rows = new Int32Array(cursors.length).fill(NOT_ENTERED);
     this.limits = new Int32Array(cursors.length);
     this.#cursors = cursors;
     this.#steps = steps;
     this.#numbers = numbers;
     this.#stem = stem;
-    this.#haveStem = new Array<boolean>(cursors.length).fill(false);
+    this.#haveStem = filledArray(cursors.length, false);
     this.#entered = new Int32Array(cursors.length);
   }
 

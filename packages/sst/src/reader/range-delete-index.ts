@@ -17,7 +17,15 @@
  * - A range delete covers `[start, end)` and versions strictly older than its timestamp.
  * - The timestamps of a node ascend.
  */
-import { allSteps, compareBytes, compareSlices, eachInSteps, equalBytes, type Steps } from '@clortho/base';
+import {
+  allSteps,
+  compareBytes,
+  compareSlices,
+  eachInSteps,
+  equalBytes,
+  filledArray,
+  type Steps,
+} from '@clortho/base';
 import { NEVER, type RangeDelete } from '../row.ts';
 import { sortKeysInSteps } from '../sort/sort-keys.ts';
 
@@ -64,7 +72,7 @@ export class RangeDeleteIndex {
     ranges.sort((left, right) => left.timestamp - right.timestamp);
     const { bounds, places } = yield* boundsOf(ranges);
     const leaves = bounds.length - 1;
-    const nodes: (number[] | undefined)[] = new Array(2 * leaves).fill(undefined);
+    const nodes = filledArray<number[] | undefined>(2 * leaves, undefined);
     const add = (node: number, timestamp: number): void => {
       const timestamps = nodes[node];
       if (timestamps === undefined) nodes[node] = [timestamp];
