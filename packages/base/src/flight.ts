@@ -40,6 +40,11 @@ export class Flight<T> {
     if (mayLeave) this.outcome.catch(() => undefined);
   }
 
+  /** How many have joined it, and not given up before its end. */
+  get callers(): number {
+    return this.#waiting;
+  }
+
   /** Whether all who waited have given up: then it must not be joined. */
   get isAbandoned(): boolean {
     return this.#stop?.signal.aborted === true;

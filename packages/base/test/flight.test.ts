@@ -30,7 +30,7 @@ test('work is aborted when the last who waits gives up, and no sooner', async ()
   const waits = [flight.join(first.signal), flight.join(second.signal)];
   first.abort();
   await expect(waits[0]).rejects.toMatchObject(ABORTED);
-  expect([signal?.aborted, flight.isAbandoned]).toEqual([false, false]);
+  expect([signal?.aborted, flight.isAbandoned, flight.callers]).toEqual([false, false, 1]);
   second.abort('why');
   await expect(waits[1]).rejects.toMatchObject(ABORTED);
   expect([signal?.reason, flight.isAbandoned]).toEqual(['why', true]);

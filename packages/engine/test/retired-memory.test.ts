@@ -15,16 +15,8 @@ import { ScannedViews } from '../src/view/scanned-views.ts';
 import type { StoreView } from '../src/view/store-view.ts';
 import { rowsOf, text, versionsOf } from './support/answers.ts';
 import { hookedObjects, newBackends, newGate } from './support/backends.ts';
+import { Freeable } from './support/freeable.ts';
 import { noise } from './support/noise.ts';
-
-/** Stands for a block. */
-class Freeable {
-  frees = 0;
-
-  free(): void {
-    this.frees += 1;
-  }
-}
 
 /** Returns so many blocks that were retired together: whoever has the list keeps it from being collected. */
 function retire(retired: RetiredMemory, count = 1, listed?: number): Freeable[] {

@@ -7,10 +7,11 @@
  *     retired                 ▲  freed          ▲    freed
  *
  * A stand-in is retired long after the views have dropped it. Scans of later views cannot find it, and it does not wait for them.
+ * A scan goes from one epoch to the next between its chunks, and names the few blocks that it takes along: those are left to V8.
  *
  * Invariants:
  * - Whoever has a cached block, or a view of one, while anything else may run has entered an epoch before, and leaves it afterwards.
- *   Who is handed one by another read joins the epoch of that.
+ *   Who is handed one by another read joins the epoch of that. Who renews an epoch names all that it still has.
  * - A block is freed only after it has left the cache and the index, and all have left who had entered by then and could find it; never on the stack of a read.
  * - No block is kept alive here. A read that is never ended counts until it is collected; what waits for it is V8's to free meanwhile.
  */
@@ -42,9 +43,11 @@ export interface Epoch {
 
 /** What was retired together, the last epoch in which that could be found, and the last in which the newest view listed it. */
 interface Retired {
-  readonly found: number;
-  readonly listed: number;
-  readonly pieces: WeakRef<readonly Freeable[]>;
+  found: number;
+  listed: number;
+  readonly pieces: WeakRef<Freeable[]>;
+  /** A read that goes on without a whole file would have to fetch it. */
+  readonly isWhole: boolean;
 }
 
 /** See the module. */
@@ -54,6 +57,7 @@ export class RetiredMemory {
   readonly #ofLaterViews = new Reads(() => this.#freeSoon());
   #now = 0;
   #lastDrop = ANY_VIEW;
+  #lastAdded = -1;
   /** The oldest first. */
   #waiting: Retired[] = [];
   #isDue = false;
@@ -76,6 +80,26 @@ export class RetiredMemory {
     return other;
   }
 
+  /** Tells whether anything was retired since an epoch began. */
+  isStale({ tally }: Epoch): boolean {
+    return tally.number <= this.#lastAdded;
+  }
+
+  /** Returns this epoch in place of one that was entered with `viewEpoch`, for a read that has no blocks but those `inUse`. Whole files go on waiting for it. */
+  renew(epoch: Epoch, viewEpoch: number, inUse: readonly Freeable[]): Epoch {
+    const renewed = this.enter(viewEpoch);
+    const spared = new Set(inUse);
+    for (const retired of this.#waiting) {
+      if (retired.found < epoch.tally.number) continue;
+      if (retired.isWhole) retired.found = retired.listed = renewed.tally.number;
+      else removeFrom(retired.pieces.deref() ?? [], spared);
+    }
+    // Only the end of an epoch that is over frees anything.
+    if (this.#waiting.some(({ found }) => found === this.#now)) this.#turn();
+    this.leave(epoch);
+    return renewed;
+  }
+
   /** Once for each {@link enter}. */
   leave(epoch: Epoch): void {
     epoch.of.leave(epoch);
@@ -87,12 +111,21 @@ export class RetiredMemory {
     return this.#lastDrop;
   }
 
-  /** Takes what nobody can find any more. */
-  add(pieces: readonly Freeable[], listed?: number): void {
-    if (pieces.length === 0) return;
+  /** Takes blocks that nobody can find any more, and their list. */
+  add(blocks: Freeable[], listed?: number): void {
+    if (blocks.length > 0) this.#add(blocks, listed, false);
+  }
+
+  /** The same of a whole file. */
+  addWhole(file: Freeable, listed?: number): void {
+    this.#add([file], listed, true);
+  }
+
+  #add(pieces: Freeable[], listed: number | undefined, isWhole: boolean): void {
     const found = this.#turn();
-    if (this.#waiting.push({ found, listed: listed ?? found, pieces: new WeakRef(pieces) }) > WAITING_MAX)
-      this.#waiting.shift();
+    this.#lastAdded = found;
+    const retired = { found, listed: listed ?? found, pieces: new WeakRef(pieces), isWhole };
+    if (this.#waiting.push(retired) > WAITING_MAX) this.#waiting.shift();
     this.#freeSoon();
   }
 
@@ -123,6 +156,12 @@ export class RetiredMemory {
       left -= some.length;
     }
   }
+}
+
+function removeFrom(pieces: Freeable[], spared: ReadonlySet<Freeable>): void {
+  let end = 0;
+  for (const piece of pieces) if (!spared.has(piece)) pieces[end++] = piece;
+  pieces.length = end;
 }
 
 /** Reads of one kind that are under way, by their epochs. */

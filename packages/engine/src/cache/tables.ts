@@ -131,7 +131,7 @@ export class Tables {
     if (number === undefined) return;
     this.openings.forget(file.id);
     const whole = this.openFiles.forget(number);
-    const blocks = this.blocks.forget(file, number);
-    this.retired.add(whole === undefined ? blocks : [whole, ...blocks], listed);
+    if (whole !== undefined) this.retired.addWhole(whole, listed);
+    this.retired.add(this.blocks.forget(file, number), listed);
   }
 }

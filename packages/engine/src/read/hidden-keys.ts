@@ -11,6 +11,7 @@
 import {
   type Blank,
   blankOf,
+  copyBytes,
   EMPTY_BYTES,
   intersectIntervals,
   isEmptyInterval,
@@ -42,7 +43,7 @@ export class HiddenKeys {
   static #blank: Blank;
   readonly #gaps: KnownGaps;
   readonly #range: ShardRange;
-  /** The first of them, in its block; `undefined` while there is none. */
+  /** The first of them, in its block unless it was detached; `undefined` while there is none. */
   #firstBytes: Uint8Array | undefined;
   #firstStart = 0;
   #firstEnd = 0;
@@ -128,6 +129,14 @@ export class HiddenKeys {
   /** Hears that memory did not have what comes next. */
   noteLoad(): void {
     this.#hasLoaded = true;
+  }
+
+  /** Lets go of the block of the first one. */
+  detach(): void {
+    if (this.#firstBytes === undefined) return;
+    this.#firstBytes = copyBytes(this.#firstBytes, this.#firstStart, this.#firstEnd);
+    this.#firstStart = 0;
+    this.#firstEnd = this.#firstBytes.length;
   }
 
   /** They end at the key of a group, which has a row. */

@@ -124,6 +124,11 @@ export class LevelCursor extends ShownRow implements BlockCursor {
     return (this.#cursor?.rowsAhead ?? own) + filesAhead * middle.rows;
   }
 
+  /** As {@link SstCursor.blocksInUse}. */
+  blocksInUse(): Block[] {
+    return this.#cursor?.blocksInUse() ?? [];
+  }
+
   seekFirst(): Step {
     this.#forward = true;
     return this.#enter(0, first);

@@ -124,7 +124,7 @@ export class RangeScan {
   #isTakenSingly = false;
   #view: StoreView;
   #hasEntered = false;
-  /** From its first shard until it is closed: rows that were gathered are references to blocks. */
+  /** From its first shard until it is closed, one after the other: rows that were gathered are references to blocks. */
   #epoch: Epoch | undefined;
   /** In which its first view was the newest. */
   readonly #viewEpoch: number;
@@ -275,6 +275,7 @@ export class RangeScan {
   /** Returns rows, `undefined` at the end, or BLOCKED: a load was begun, or others have to get their turn. */
   #fill(): GatheredRows | undefined | typeof BLOCKED {
     const rows = this.#rows;
+    if (this.#epoch !== undefined) this.#renew(this.#epoch);
     while (this.#left > 0) {
       const shard = this.#shard ?? this.#enterShard();
       if (shard === undefined) return undefined;
@@ -288,6 +289,14 @@ export class RangeScan {
       if (step === BLOCKED || this.#context.turns.goOn(HIDDEN_KEYS_MAX) !== undefined) return BLOCKED;
     }
     return undefined;
+  }
+
+  /** Between chunks: what has left the cache meanwhile need not wait for the end of the scan. */
+  #renew(epoch: Epoch): void {
+    const { retired } = this.#context.tables;
+    if (!retired.isStale(epoch)) return;
+    const inUse = this.#shard === undefined ? [] : this.#shard.detach();
+    if (inUse !== undefined) this.#epoch = retired.renew(epoch, this.#viewEpoch, inUse);
   }
 
   /** As {@link #fill}, of rows that a predicate takes. */

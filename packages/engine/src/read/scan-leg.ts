@@ -106,6 +106,11 @@ export class ScanLeg {
     return 0;
   }
 
+  /** Returns all blocks that it may look at again. */
+  blocksInUse(): Block[] {
+    return this.sources.blocksInUse().concat(this.#takenBlock ?? []);
+  }
+
   /** No row lies above the newest state. */
   get #asOf(): number {
     return this.#time.latest ? NEVER : this.#time.asOf;

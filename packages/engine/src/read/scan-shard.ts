@@ -21,7 +21,7 @@ import {
   VersionGroup,
   type VersionRules,
 } from '@clortho/compaction';
-import { BLOCKED, END, MERGE, ROW, type Step } from '@clortho/sst';
+import { BLOCKED, type Block, END, MERGE, ROW, type Step } from '@clortho/sst';
 import type { GatheredRows } from './gathered-rows.ts';
 import { HiddenKeys } from './hidden-keys.ts';
 import type { KnownGaps } from './known-gaps.ts';
@@ -103,6 +103,13 @@ export class ShardScan {
     if (!this.#leg.isWithin()) return undefined;
     const { keyBytes, keyStart, keyEnd } = this.#group?.begun === true ? this.#group : this.#leg.cursor;
     return keyBytes.slice(keyStart, keyEnd);
+  }
+
+  /** Lets go of the blocks that it has passed, and returns all others that it has; `undefined` amid the versions of a key. No load may be under way. */
+  detach(): Block[] | undefined {
+    if (this.#group?.begun === true) return undefined;
+    this.#hiddenKeys?.detach();
+    return this.#leg.blocksInUse();
   }
 
   /** Lets go of all files and completes the report. No load may be under way. */

@@ -16,6 +16,7 @@
 import { arrayOf, type Blank, blankOf, type KeyInterval, keyInterval } from '@clortho/base';
 import type { FamilyFiles, FileEntry } from '@clortho/manifest';
 import {
+  type Block,
   type BlockCursor,
   NEVER,
   type NeededTimes,
@@ -205,6 +206,11 @@ export class ShardCursor {
   /** What is to be merged. */
   get inputs(): readonly BlockCursor[] {
     return this.#inputs;
+  }
+
+  /** Returns the blocks that its inputs have in use. */
+  blocksInUse(): Block[] {
+    return this.#inputs.flatMap((input) => input.blocksInUse());
   }
 
   /** Lets its inputs read ahead so many blocks, together, for a scan that comes from another shard. */

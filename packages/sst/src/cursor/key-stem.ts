@@ -7,7 +7,7 @@
  *
  * Sorted inputs leave the stem in one direction only, so a key without it is beyond all that have it.
  */
-import { EMPTY_BYTES } from '@clortho/base';
+import { EMPTY_BYTES, writeBytes } from '@clortho/base';
 
 /** The bytes behind the stem that make a key's number: six fit a double exactly. */
 const WINDOW_BYTES = 6;
@@ -18,9 +18,8 @@ const SLACK_BYTES = 3;
 export class KeyStem {
   /** How many bytes the stem has. */
   length = 0;
-  /** The stem is the beginning of a key that was added. */
+  /** The stem is the beginning of the first key that was added. A copy: it outlasts the block of that key. */
   #bytes: Uint8Array = EMPTY_BYTES;
-  #start = 0;
   #shared = -1;
   #shortest = 0;
 
@@ -30,18 +29,18 @@ export class KeyStem {
     this.#shared = -1;
   }
 
-  /** Makes the stem one that `bytes[start, end)` begins with, too. Borrowed: the bytes must not change. */
+  /** Makes the stem one that `bytes[start, end)` begins with, too. */
   add(bytes: Uint8Array, start: number, end: number): void {
     if (this.#shared < 0) {
-      this.#bytes = bytes;
-      this.#start = start;
+      if (this.#bytes.length < end - start) this.#bytes = new Uint8Array(end - start);
+      writeBytes(this.#bytes, 0, bytes, start, end);
       this.#shared = end - start;
       this.#shortest = end - start;
     }
     this.#shortest = Math.min(this.#shortest, end - start);
     const most = Math.min(this.#shared, this.#shortest);
     let shared = 0;
-    while (shared < most && bytes[start + shared] === this.#bytes[this.#start + shared]) shared += 1;
+    while (shared < most && bytes[start + shared] === this.#bytes[shared]) shared += 1;
     this.#shared = shared;
     this.length = Math.max(0, Math.min(shared - SLACK_BYTES, this.#shortest - WINDOW_BYTES));
   }
@@ -50,11 +49,10 @@ export class KeyStem {
   begins(bytes: Uint8Array, start: number, end: number): boolean {
     const { length } = this;
     const stem = this.#bytes;
-    const stemStart = this.#start;
     if (end - start < length) return false;
     // From the end, where neighbours differ.
     for (let index = length - 1; index >= 0; index -= 1) {
-      if (bytes[start + index] !== stem[stemStart + index]) return false;
+      if (bytes[start + index] !== stem[index]) return false;
     }
     return true;
   }

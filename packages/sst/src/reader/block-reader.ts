@@ -21,8 +21,8 @@ import type { Section } from '../section.ts';
 import type { BlockCache, CachePlace } from './block-cache.ts';
 import { Bookmarks } from './bookmarks.ts';
 import { checkPlace } from './check-place.ts';
-import { HeldStretches } from './held-stretches.ts';
-import { JoinedReads, type Stretch } from './joined-reads.ts';
+import { type HeldStretch, HeldStretches } from './held-stretches.ts';
+import { JoinedReads } from './joined-reads.ts';
 import type { SstSource } from './source.ts';
 import { readExactly, type Tail } from './tail.ts';
 
@@ -50,7 +50,7 @@ export class BlockReader {
   readonly #cache: BlockCache | undefined;
   readonly #firstCacheKey: number;
   /** Stretches that are being read, by the block that they are read for: scans that come to it together read it once. */
-  readonly #stretches = new Map<number, Flight<Stretch>>();
+  readonly #stretches = new Map<number, Flight<HeldStretch>>();
   #joined: JoinedReads | undefined;
   /** Where cursors have been. */
   readonly bookmarks: Bookmarks = new Bookmarks();
@@ -217,14 +217,15 @@ export class BlockReader {
     first: number,
     end: number,
     signal: AbortSignal | undefined,
-  ): Promise<Stretch> {
+  ): Promise<HeldStretch> {
     throwIfAborted(signal);
     const known = this.#stretches.get(wanted);
     if (known?.isAbandoned === false) return known.join(signal);
-    const flight: Flight<Stretch> = new Flight(signal !== undefined, (stop) =>
+    const flight: Flight<HeldStretch> = new Flight(signal !== undefined, (stop) =>
       this.read(first, end, stop)
-        .then((bytes) => ({ first, end, bytes }))
-        .finally(() => this.#stretches.get(wanted) === flight && this.#stretches.delete(wanted)),
+        .finally(() => this.#stretches.get(wanted) === flight && this.#stretches.delete(wanted))
+        // Nobody joins it any more.
+        .then((bytes) => ({ first, end, bytes, isOwn: flight.callers === 1 })),
     );
     this.#stretches.set(wanted, flight);
     return flight.join(signal);

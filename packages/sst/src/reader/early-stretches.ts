@@ -7,25 +7,25 @@
  */
 import { abortable, isClorthoError } from '@clortho/base';
 import type { BlockReader } from './block-reader.ts';
-import type { Stretch } from './joined-reads.ts';
+import type { HeldStretch } from './held-stretches.ts';
 
 /** The blocks `[first, end)`, on their way or there. */
 export class EarlyStretch {
   readonly first: number;
   readonly end: number;
-  readonly reading: Promise<Stretch>;
+  readonly reading: Promise<HeldStretch>;
   /** What has arrived; other blocks than were asked for, if a read of another cursor was joined. */
-  stretch: Stretch | undefined;
+  stretch: HeldStretch | undefined;
 
   /** See the fields. */
-  constructor(first: number, end: number, reading: Promise<Stretch>) {
+  constructor(first: number, end: number, reading: Promise<HeldStretch>) {
     this.first = first;
     this.end = end;
     this.reading = reading;
   }
 
   /** Waits for it. `undefined`: it has not the block after all, or was given up by the signal that it was asked for with. */
-  async with(ordinal: number, signal: AbortSignal | undefined): Promise<Stretch | undefined> {
+  async with(ordinal: number, signal: AbortSignal | undefined): Promise<HeldStretch | undefined> {
     try {
       const stretch = await abortable(this.reading, signal);
       return has(stretch, ordinal) ? stretch : undefined;
@@ -92,6 +92,6 @@ export class EarlyStretches {
   }
 }
 
-function has({ first, end }: Pick<Stretch, 'first' | 'end'>, ordinal: number): boolean {
+function has({ first, end }: Pick<HeldStretch, 'first' | 'end'>, ordinal: number): boolean {
   return first <= ordinal && ordinal < end;
 }

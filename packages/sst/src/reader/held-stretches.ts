@@ -9,9 +9,15 @@ import type { Stretch } from './joined-reads.ts';
 /** How many are shared. */
 const STRETCHES_MAX = 4;
 
+/** A stretch that was read for a cursor. */
+export interface HeldStretch extends Stretch {
+  /** Whether nobody else can be looking at its bytes: no other load has got it, and no block is a view of it. */
+  isOwn: boolean;
+}
+
 /** What is referred to weakly lives until the event loop turns, which may be after the whole file: so that is this, and it is emptied. */
 interface Held {
-  stretch: Stretch | undefined;
+  stretch: HeldStretch | undefined;
   holders: number;
 }
 
@@ -21,17 +27,20 @@ export class HeldStretches {
   /** The oldest first. */
   #held: WeakRef<Held>[] = [];
 
-  /** Returns one that has a block. */
-  with(ordinal: number): Stretch | undefined {
-    for (const held of this.#held) {
-      const stretch = held.deref()?.stretch;
-      if (stretch !== undefined && stretch.first <= ordinal && ordinal < stretch.end) return stretch;
-    }
-    return undefined;
+  /** Tells whether one has a block. */
+  has(ordinal: number): boolean {
+    return this.#with(ordinal) !== undefined;
+  }
+
+  /** Returns one that has a block, and is nobody's own from now on. */
+  take(ordinal: number): HeldStretch | undefined {
+    const stretch = this.#with(ordinal);
+    if (stretch !== undefined) stretch.isOwn = false;
+    return stretch;
   }
 
   /** Shares a stretch, until its holders {@link release} it or newer ones are held. */
-  hold(stretch: Stretch): void {
+  hold(stretch: HeldStretch): void {
     const known = this.#byStretch.get(stretch);
     if (known?.stretch !== undefined) {
       known.holders += 1;
@@ -55,6 +64,14 @@ export class HeldStretches {
   /** Shares none of them any more. */
   clear(): void {
     for (const held of this.#held.splice(0)) empty(held.deref());
+  }
+
+  #with(ordinal: number): HeldStretch | undefined {
+    for (const held of this.#held) {
+      const stretch = held.deref()?.stretch;
+      if (stretch !== undefined && stretch.first <= ordinal && ordinal < stretch.end) return stretch;
+    }
+    return undefined;
   }
 }
 

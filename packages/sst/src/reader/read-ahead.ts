@@ -19,7 +19,7 @@
  * Invariants:
  * - Reads begin when the cursor is called, never when another read ends: one that is left asks for nothing more.
  * - A block of a growing stretch enters the cache when the cursor comes to it, decoded once.
- * - A cursor that is done keeps no stretch alive.
+ * - A cursor that is done keeps no stretch alive. One that was its own goes back to the source.
  */
 import { type Blank, blankOf, EMPTY_BYTES } from '@clortho/base';
 import type { Block } from '../block/block.ts';
@@ -30,7 +30,8 @@ import { NEVER } from '../row.ts';
 import type { BlockReader } from './block-reader.ts';
 import type { NeededTimes, SstCursorOptions } from './cursor-options.ts';
 import { EarlyStretches } from './early-stretches.ts';
-import type { Reading, Stretch } from './joined-reads.ts';
+import type { HeldStretch } from './held-stretches.ts';
+import type { Reading } from './joined-reads.ts';
 
 /** So many stretches are asked for early at most. */
 const EARLY_MAX = 3;
@@ -74,7 +75,7 @@ export class ReadAhead {
   /** How much the last stretch could have had: what fits of it is whole blocks, which are not all alike. */
   #windowBytes = 0;
   /** The stretch, if it is shared with others. */
-  #shared: Stretch | undefined;
+  #shared: HeldStretch | undefined;
   /** Its last block, if that came through the cache with the one before: the cache need not have kept it. */
   #last: Block | undefined;
   /** What comes behind the stretch, if it was asked for. */
@@ -109,6 +110,11 @@ export class ReadAhead {
     return this.#bytes.length + (this.#early?.bytesBy((from, to) => this.#bytesWithin(from, to)) ?? 0);
   }
 
+  /** The block that it has decoded before the cursor comes to it, if any. */
+  get decoded(): Block | undefined {
+    return this.#last;
+  }
+
   /** Tells whether a block is one of those that were loaded last. */
   holds(ordinal: number): boolean {
     return ordinal >= this.#first && ordinal < this.#end;
@@ -124,9 +130,11 @@ export class ReadAhead {
     if (!this.holds(ordinal)) return undefined;
     if (this.#bytes.length === 0) return ordinal === this.#end - 1 ? this.#last : undefined;
     const offset = this.#index.offsetAt(this.#first);
-    return this.#bytesFixed > 0
-      ? this.#blocks.decode(ordinal, this.#bytes, offset, true, this.#memory)
-      : this.#blocks.keep(ordinal, this.#bytes, offset);
+    if (this.#bytesFixed > 0) return this.#blocks.decode(ordinal, this.#bytes, offset, true, this.#memory);
+    const block = this.#blocks.keep(ordinal, this.#bytes, offset);
+    if (this.#shared !== undefined && block.valueBytes.buffer === this.#bytes.buffer)
+      this.#shared.isOwn = false;
+    return block;
   }
 
   /**
@@ -166,7 +174,7 @@ export class ReadAhead {
       if (stretch !== undefined) return this.#share(stretch, windowBytes, ordinal);
       this.#early?.clear();
     }
-    const shared = this.#blocks.held.with(ordinal);
+    const shared = this.#blocks.held.take(ordinal);
     if (shared !== undefined) return this.#share(shared, shared.bytes.length, ordinal);
     const bytes = Math.max(windowBytes, this.#windowFor(ordinal, this.expectedBlocks));
     const [first, end] = this.#stretchFrom(ordinal, direction, bytes, isWanted);
@@ -325,7 +333,7 @@ export class ReadAhead {
         this.#beyond < this.#index.blocks
       ) {
         const next = this.#beyond;
-        if (!isWanted(next) || blocks.isResident(next) || blocks.held.with(next) !== undefined) {
+        if (!isWanted(next) || blocks.isResident(next) || blocks.held.has(next)) {
           if (passable-- === 0) return;
           this.#beyond += direction;
           continue;
@@ -342,7 +350,7 @@ export class ReadAhead {
   }
 
   /** Holds a stretch that others may have as well, and returns a block of it. */
-  #share(stretch: Stretch, windowBytes: number, ordinal: number): Block {
+  #share(stretch: HeldStretch, windowBytes: number, ordinal: number): Block {
     this.#hold(stretch.first, stretch.end, stretch.bytes);
     this.#blocks.held.hold(stretch);
     this.#shared = stretch;
@@ -388,6 +396,7 @@ export class ReadAhead {
 
   #hold(first: number, end: number, bytes: Uint8Array): void {
     if (this.#shared !== undefined) this.#blocks.held.release(this.#shared);
+    if (this.#shared?.isOwn === true) this.#blocks.done(this.#bytes);
     this.#shared = undefined;
     this.#last = undefined;
     this.firstBlocks = 0;

@@ -197,6 +197,11 @@ export class SstCursor implements BlockCursor {
     return this.#rowsAheadInBlock() + this.#blocksAhead() * this.#rowsPerBlock;
   }
 
+  /** Returns the blocks that it may look at again without asking the cache, for whoever frees those that have left it. */
+  blocksInUse(): Block[] {
+    return [this.#block, this.#ahead.decoded].filter((block) => block !== undefined);
+  }
+
   /** Tells whether it is blocked on a block whose keys are all above `key`: who wants only the versions of that need not load it. Throws as a move does. */
   awaitsAbove(key: Uint8Array): boolean {
     return this.#waiting && !this.#isPassing && this.#index.isAbove(this.#wishOrdinal, key);
