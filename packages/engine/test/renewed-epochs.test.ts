@@ -6,6 +6,7 @@ import { SHARES } from '../src/cache/cache-balance.ts';
 import { ANY_VIEW, type Epoch, RetiredMemory } from '../src/cache/retired-memory.ts';
 import { Tables } from '../src/cache/tables.ts';
 import { type OpenOptions, type Operation, open, type ScanOptions } from '../src/index.ts';
+import { ShardScan } from '../src/read/scan-shard.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { Freeable } from './support/freeable.ts';
@@ -15,19 +16,20 @@ it('a read that renews its epoch holds what it names, what is retired later, and
   await fc.assert(
     fc.asyncProperty(fc.array(fc.tuple(kinds, fc.nat()), { maxLength: 60, size: 'max' }), async (steps) => {
       const retired = new RetiredMemory();
-      const reads: { epoch: Epoch; holds: Freeable[]; wholes: Freeable[] }[] = [];
+      const reads: { epoch: Epoch; first: number; holds: Freeable[]; wholes: Freeable[] }[] = [];
       /** They are kept from V8. */
       const lists: Freeable[][] = [];
       const [blocks, wholes, named] = [[], [], []] as [Freeable[], Freeable[], Freeable[]];
       for (const [kind, number] of steps) {
         const read = reads[number % reads.length];
-        if (kind === 'enter') reads.push({ epoch: retired.enter(), holds: [], wholes: [] });
+        if (kind === 'enter')
+          reads.push({ epoch: retired.enter(), first: retired.now, holds: [], wholes: [] });
         if (kind === 'leave')
           for (const { epoch } of reads.splice(number % reads.length, 1)) retired.leave(epoch);
         if (kind === 'renew' && read !== undefined) {
           read.holds = read.holds.filter((_, at) => ((number >> (4 + at)) & 3) === 0);
           named.push(...read.holds);
-          read.epoch = retired.renew(read.epoch, ANY_VIEW, read.holds);
+          read.epoch = retired.renew(read.epoch, read.first, ANY_VIEW, read.holds);
           expect(retired.isStale(read.epoch)).toBe(false);
         }
         if (kind === 'retire') {
@@ -52,6 +54,21 @@ it('a read that renews its epoch holds what it names, what is retired later, and
     }),
     { numRuns: 1000 },
   );
+});
+
+it('a whole file does not wait for ever for reads that began later, and overlap', async () => {
+  const retired = new RetiredMemory();
+  const begin = () => ({ epoch: retired.enter(), first: retired.now });
+  const reads = [begin()];
+  const whole = new Freeable();
+  retired.addWhole(whole);
+  for (let round = 0; round < 6; round += 1) {
+    reads.push(begin());
+    for (const read of reads) read.epoch = retired.renew(read.epoch, read.first, ANY_VIEW, []);
+    for (const { epoch } of reads.splice(0, reads.length - 2)) retired.leave(epoch);
+    await Promise.resolve();
+  }
+  expect(whole.frees).toBe(1);
 });
 
 describe('a scan whose blocks are evicted whenever it waits', () => {
@@ -121,6 +138,18 @@ describe('a scan whose blocks are evicted whenever it waits', () => {
     const { wanted, found, freed } = await scanned([{ type: 'put', from: 0, keys: 2000, step: 1 }], 1, [{}]);
     expect(found).toEqual(wanted);
     expect(freed).toBeGreaterThan(2000 / 20);
+  });
+
+  it('of many runs names no more blocks than it has chunks and loads', async () => {
+    const runs = Array.from({ length: 30 }, (_, from): Run => ({ type: 'put', from, keys: 3000, step: 30 }));
+    const renew = vi.spyOn(RetiredMemory.prototype, 'renew');
+    const fill = vi.spyOn(ShardScan.prototype, 'fill');
+    onTestFinished(() => [renew, fill].forEach((spy) => void spy.mockRestore()));
+    const { wanted, found } = await scanned(runs, 0, [{}]);
+    expect(found).toEqual(wanted);
+    const named = renew.mock.calls.flatMap(([, , , inUse]) => inUse).length;
+    expect(named).toBeGreaterThan(0);
+    expect(named).toBeLessThanOrEqual(fill.mock.calls.length);
   });
 
   it('returns the same rows', async () => {

@@ -306,9 +306,9 @@ describe('a whole file that was read and is merged', () => {
     const keys: unknown[] = [];
     let getsBefore = 0;
     for await (const { key } of store.scan()) {
+      expect(await areFreed(wholes)).toEqual([false, false]);
       if (keys.push(text(key)) > 1) continue;
       await store.compact();
-      expect(await areFreed(wholes)).toEqual([false, false]);
       getsBefore = gets();
     }
     expect([keys, gets()]).toEqual([KEYS, getsBefore]);

@@ -41,8 +41,11 @@ export interface Epoch {
   readonly of: Reads;
 }
 
-/** What was retired together, the last epoch in which that could be found, and the last in which the newest view listed it. */
+/** What was retired together. */
 interface Retired {
+  /** The epoch that ended with that, … */
+  readonly added: number;
+  /** … the last one in which a read that has it may be, and the last if that is of the newest view. */
   found: number;
   listed: number;
   readonly pieces: WeakRef<Freeable[]>;
@@ -85,14 +88,17 @@ export class RetiredMemory {
     return tally.number <= this.#lastAdded;
   }
 
-  /** Returns this epoch in place of one that was entered with `viewEpoch`, for a read that has no blocks but those `inUse`. Whole files go on waiting for it. */
-  renew(epoch: Epoch, viewEpoch: number, inUse: readonly Freeable[]): Epoch {
+  /**
+   * Returns this epoch in place of another, for a read that has no blocks but those `inUse`. It has entered the one with the number `first`, and with
+   * `viewEpoch`: whole files that were retired since go on waiting for it.
+   */
+  renew(epoch: Epoch, first: number, viewEpoch: number, inUse: readonly Freeable[]): Epoch {
     const renewed = this.enter(viewEpoch);
     const spared = new Set(inUse);
     for (const retired of this.#waiting) {
       if (retired.found < epoch.tally.number) continue;
-      if (retired.isWhole) retired.found = retired.listed = renewed.tally.number;
-      else removeFrom(retired.pieces.deref() ?? [], spared);
+      if (!retired.isWhole) removeFrom(retired.pieces.deref() ?? [], spared);
+      else if (retired.added >= first) retired.found = retired.listed = renewed.tally.number;
     }
     // Only the end of an epoch that is over frees anything.
     if (this.#waiting.some(({ found }) => found === this.#now)) this.#turn();
@@ -124,7 +130,7 @@ export class RetiredMemory {
   #add(pieces: Freeable[], listed: number | undefined, isWhole: boolean): void {
     const found = this.#turn();
     this.#lastAdded = found;
-    const retired = { found, listed: listed ?? found, pieces: new WeakRef(pieces), isWhole };
+    const retired = { added: found, found, listed: listed ?? found, pieces: new WeakRef(pieces), isWhole };
     if (this.#waiting.push(retired) > WAITING_MAX) this.#waiting.shift();
     this.#freeSoon();
   }

@@ -126,6 +126,8 @@ export class RangeScan {
   #hasEntered = false;
   /** From its first shard until it is closed, one after the other: rows that were gathered are references to blocks. */
   #epoch: Epoch | undefined;
+  /** The number of the first. */
+  #firstEpoch = 0;
   /** In which its first view was the newest. */
   readonly #viewEpoch: number;
   #rest: KeyInterval;
@@ -291,12 +293,18 @@ export class RangeScan {
     return undefined;
   }
 
+  #enterEpoch(): void {
+    const { retired } = this.#context.tables;
+    this.#epoch = retired.enter(this.#viewEpoch);
+    this.#firstEpoch = retired.now;
+  }
+
   /** Between chunks: what has left the cache meanwhile need not wait for the end of the scan. */
   #renew(epoch: Epoch): void {
     const { retired } = this.#context.tables;
     if (!retired.isStale(epoch)) return;
     const inUse = this.#shard === undefined ? [] : this.#shard.detach();
-    if (inUse !== undefined) this.#epoch = retired.renew(epoch, this.#viewEpoch, inUse);
+    if (inUse !== undefined) this.#epoch = retired.renew(epoch, this.#firstEpoch, this.#viewEpoch, inUse);
   }
 
   /** As {@link #fill}, of rows that a predicate takes. */
@@ -393,7 +401,7 @@ export class RangeScan {
     for (; this.#done <= Math.max(one, other); this.#done += 1) {
       const range = this.#rangeAt(this.#done);
       if (range === undefined) continue;
-      this.#epoch ??= this.#context.tables.retired.enter(this.#viewEpoch);
+      if (this.#epoch === undefined) this.#enterEpoch();
       this.#shard = new ShardScan(range, this.#context.gaps);
       if (this.#restarts === undefined) this.#shard.resumeReadAhead(this.#blocksAhead());
       return this.#shard;

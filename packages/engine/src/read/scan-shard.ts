@@ -56,6 +56,8 @@ export class ShardScan {
   #shownBytes = 0;
   /** What it has passed of keys that it shows, since it last looked whether a range delete lies over their old versions. */
   #olderBytes = 0;
+  /** Since the last one that did anything. */
+  #detachCalls = 0;
 
   /** Begins a scan; whatever it needs to have loaded, the first fill is blocked on. */
   constructor(range: ShardRange, gaps: KnownGaps) {
@@ -105,9 +107,14 @@ export class ShardScan {
     return keyBytes.slice(keyStart, keyEnd);
   }
 
-  /** Lets go of the blocks that it has passed, and returns all others that it has; `undefined` amid the versions of a key. No load may be under way. */
+  /**
+   * Lets go of the blocks that it has passed, and returns all others that it has. No load may be under way. It takes time for each input, and so does
+   * it in one of as many calls: else it returns `undefined`, as it does amid the versions of a key.
+   */
   detach(): Block[] | undefined {
-    if (this.#group?.begun === true) return undefined;
+    this.#detachCalls += 1;
+    if (this.#detachCalls < this.#leg.sources.inputs.length || this.#group?.begun === true) return undefined;
+    this.#detachCalls = 0;
     this.#hiddenKeys?.detach();
     return this.#leg.blocksInUse();
   }

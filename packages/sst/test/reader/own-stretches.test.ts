@@ -3,6 +3,7 @@ import { encodeUtf8 } from '@clortho/base';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
+  BLOCKED,
   type CodecName,
   encodeSst,
   NEVER,
@@ -99,4 +100,17 @@ it('all that cursors have shown stays as it was, however their reads overlap', a
     ),
     { numRuns: 200 },
   );
+});
+
+it('a cursor names the block that came with the one that it is in', async () => {
+  const [first, second] = rowsOf([20, 100]) as [Row, Row];
+  const versions = Array.from({ length: 20 }, (_, age) => ({ ...second, timestamp: 20 - age }));
+  const { sst } = await opened([first, ...versions], 'none', false);
+  const cursor = sst.cursor();
+  expect([cursor.seek(second.key), cursor.blocksInUse()]).toEqual([BLOCKED, []]);
+  await cursor.load();
+  const [own, next] = cursor.blocksInUse();
+  expect(cursor.block).toBe(own);
+  expect(cursor.nextBlock()).toBe(ROW);
+  expect(cursor.block).toBe(next);
 });
