@@ -5,11 +5,11 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SHARES } from '../src/cache/cache-balance.ts';
 import { ANY_VIEW, type Epoch, RetiredMemory } from '../src/cache/retired-memory.ts';
 import { Tables } from '../src/cache/tables.ts';
-import { type OpenOptions, type Operation, open, type ScanOptions } from '../src/index.ts';
+import { type Operation, open, type ScanOptions } from '../src/index.ts';
 import { ShardScan } from '../src/read/scan-shard.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
-import { Freeable } from './support/freeable.ts';
+import { Freeable, SMALL_BLOCKS } from './support/freeable.ts';
 
 it('a read that renews its epoch holds what it names, what is retired later, and whole files', async () => {
   const kinds = fc.constantFrom('enter', 'renew', 'renew', 'leave', 'retire', 'retire whole');
@@ -74,13 +74,6 @@ it('a whole file does not wait for ever for reads that began later, and overlap'
 describe('a scan whose blocks are evicted whenever it waits', () => {
   const KEYS = 400;
   const keyOf = (number: number): string => `a/long/stem/of/keys/${String(number).padStart(8, '0')}`;
-  const options: OpenOptions = {
-    compaction: 'manual',
-    refreshMs: 1e9,
-    time: 'external',
-    tuning: { threads: 0, blockBytes: 256, headFileBytes: 0 },
-    families: { default: { merge: 'append', retention: { keepMs: 1e9 } } },
-  };
 
   /** Every so-manieth key of a range gets an operation. */
   interface Run {
@@ -101,7 +94,7 @@ describe('a scan whose blocks are evicted whenever it waits', () => {
   /** Returns the rows of each scan, as a store has them that evicts nothing, and as that one has; and how many blocks were freed amid them. */
   async function scanned(runs: readonly Run[], merged: number, scans: readonly ScanOptions[]) {
     const backends = newBackends();
-    await using roomy = await open('memory:', { ...options, ...backends });
+    await using roomy = await open('memory:', { ...SMALL_BLOCKS, ...backends });
     for (const [at, run] of runs.entries()) {
       await roomy.write(operationsOf(run, at + 1), { timestamp: at + 1 });
       if (at + 1 === merged) await roomy.compact();
@@ -114,7 +107,7 @@ describe('a scan whose blocks are evicted whenever it waits', () => {
       for (const shares of [0, SHARES - 1]) tables?.blocks.resize(shares);
     };
     const objects = hookedObjects(backends.objects, evict);
-    await using store = await open('memory:', { ...options, ...backends, objects, cacheBytes: 2 ** 18 });
+    await using store = await open('memory:', { ...SMALL_BLOCKS, ...backends, objects, cacheBytes: 2 ** 18 });
     for (const spy of [get, add]) spy.mockClear();
     const found: string[][] = [];
     let freed = 0;

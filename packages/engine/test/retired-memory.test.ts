@@ -9,13 +9,13 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { OpenFile } from '../src/cache/open-file.ts';
 import { ANY_VIEW, type Epoch, RetiredMemory } from '../src/cache/retired-memory.ts';
 import type { Tables } from '../src/cache/tables.ts';
-import { type OpenOptions, open, type Store } from '../src/index.ts';
+import { open, type Store } from '../src/index.ts';
 import { Turns } from '../src/read/turns.ts';
 import { ScannedViews } from '../src/view/scanned-views.ts';
 import type { StoreView } from '../src/view/store-view.ts';
 import { rowsOf, text, versionsOf } from './support/answers.ts';
 import { hookedObjects, newBackends, newGate } from './support/backends.ts';
-import { Freeable } from './support/freeable.ts';
+import { Freeable, SMALL_BLOCKS } from './support/freeable.ts';
 import { noise } from './support/noise.ts';
 
 /** Returns so many blocks that were retired together: whoever has the list keeps it from being collected. */
@@ -156,14 +156,6 @@ const KEYS = Array.from({ length: 24 }, (_, number) => `key${String(number).padS
 const RUNS = ['a', 'b', 'c'];
 const operandOf = (key: string, run: string): string => `${key}${run.repeat(30)}`;
 
-const options: OpenOptions = {
-  compaction: 'manual',
-  refreshMs: 1e9,
-  time: 'external',
-  tuning: { threads: 0, blockBytes: 256, headFileBytes: 0 },
-  families: { default: { merge: 'append', retention: { keepMs: 1e9 } } },
-};
-
 /** Is called by a read where its consumer may take its time. */
 type Dawdle = () => Promise<void> | undefined;
 
@@ -186,7 +178,7 @@ const reads: Record<string, (store: Store, dawdle: Dawdle) => Promise<unknown>> 
 describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the kind $kind', ({ kind }) => {
   async function written(): Promise<ReturnType<typeof newBackends>> {
     const backends = newBackends();
-    await using writer = await open('memory:', { ...options, ...backends });
+    await using writer = await open('memory:', { ...SMALL_BLOCKS, ...backends });
     for (const [at, run] of RUNS.entries()) {
       const entries = KEYS.map((key) => ({ type: kind, key, value: operandOf(key, run) }));
       await writer.write(entries, { timestamp: at + 1 });
@@ -196,7 +188,7 @@ describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the 
 
   it.each(Object.entries(reads))('%s answers the same wherever others evict its blocks', async (_, read) => {
     const backends = await written();
-    await using roomy = await open('memory:', { ...options, ...backends });
+    await using roomy = await open('memory:', { ...SMALL_BLOCKS, ...backends });
     const answer = await read(roomy, () => undefined);
     const add = vi.spyOn(RetiredMemory.prototype, 'add');
     onTestFinished(() => add.mockRestore());
@@ -205,7 +197,7 @@ describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the 
       let left = waits;
       const wait: Dawdle = () => (left-- === 0 ? gate.wait() : undefined);
       const objects = hookedObjects(backends.objects, async (call) => (call === 'get' ? wait() : undefined));
-      await using store = await open('memory:', { ...options, ...backends, objects, cacheBytes: 8192 });
+      await using store = await open('memory:', { ...SMALL_BLOCKS, ...backends, objects, cacheBytes: 8192 });
       add.mockClear();
       const reading = read(store, wait);
       hasWaited = await Promise.race([gate.reached.then(() => true), reading.then(() => false)]);
@@ -234,7 +226,7 @@ describe.each([{ kind: 'put' }, { kind: 'merge' }] as const)('among runs of the 
       let left = -1;
       const wait: Dawdle = () => (left-- === 0 ? gate.wait() : undefined);
       const objects = hookedObjects(backends.objects, async (call) => (call === 'get' ? wait() : undefined));
-      await using store = await open('memory:', { ...options, ...backends, objects });
+      await using store = await open('memory:', { ...SMALL_BLOCKS, ...backends, objects });
       add.mockClear();
       left = waits;
       const reading = read(store, wait);
@@ -277,7 +269,7 @@ describe('a whole file that was read and is merged', () => {
     const add = vi.spyOn(RetiredMemory.prototype, 'add');
     for (const spy of [ofWhole, add]) onTestFinished(() => spy.mockRestore());
     const backends = newBackends();
-    const store = await open('memory:', { ...options, ...backends });
+    const store = await open('memory:', { ...SMALL_BLOCKS, ...backends });
     onTestFinished(() => store.close());
     for (const timestamp of [1, 2]) await store.write(rows, { timestamp });
     await rowsOf(store.scan({ limit: 1 }));

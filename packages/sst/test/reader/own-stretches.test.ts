@@ -11,6 +11,7 @@ import {
   ROW,
   type Row,
   type RowPosition,
+  ShownRow,
   Sst,
 } from '../../src/index.ts';
 import { rowAt, textOf } from '../support/rows.ts';
@@ -18,6 +19,14 @@ import { mapCache } from '../support/sources.ts';
 import { forward, settled } from '../support/walk.ts';
 
 const BLOCK_BYTES = 256;
+
+/** What a cursor showed, by reference. */
+class Shown extends ShownRow {
+  constructor(position: RowPosition) {
+    super();
+    this.show(position);
+  }
+}
 
 function rowsOf(valueBytes: readonly number[]): Row[] {
   return valueBytes.map((length, row) => ({
@@ -77,7 +86,8 @@ it('all that cursors have shown stays as it was, however their reads overlap', a
       fc.boolean(),
       async (all, some, ticks, codec, hasCache) => {
         const wait = async (times = 1): Promise<void> => {
-          for (let left = times * (ticks.next().value as number); left > 0; left -= 1) await undefined;
+          for (let left = times * (ticks.next().value as number); left > 0; left -= 1)
+            await Promise.resolve();
         };
         const rows = rowsOf(all);
         const { sst } = await opened(rows, codec, hasCache, wait);
@@ -85,7 +95,7 @@ it('all that cursors have shown stays as it was, however their reads overlap', a
           const cursor = sst.cursor();
           const shown: RowPosition[] = [];
           for (let step = cursor.seek((rows[from] as Row).key); (await settled(cursor, step)) === ROW;) {
-            shown.push({ ...cursor });
+            shown.push(new Shown(cursor));
             await wait(dawdles);
             step = cursor.next();
           }
