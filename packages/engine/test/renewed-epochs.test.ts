@@ -4,12 +4,15 @@ import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SHARES } from '../src/cache/cache-balance.ts';
 import { ANY_VIEW, type Epoch, RetiredMemory } from '../src/cache/retired-memory.ts';
+import { SpareMemory } from '../src/cache/spare-memory.ts';
 import { Tables } from '../src/cache/tables.ts';
 import { type Operation, open, type ScanOptions } from '../src/index.ts';
 import { ShardScan } from '../src/read/scan-shard.ts';
 import { rowsOf, text } from './support/answers.ts';
 import { hookedObjects, newBackends } from './support/backends.ts';
 import { Freeable, SMALL_BLOCKS } from './support/freeable.ts';
+import { noise } from './support/noise.ts';
+import { temporaryDirectory } from './support/temporary-directory.ts';
 
 it('a read that renews its epoch holds what it names, what is retired later, and whole files', async () => {
   const kinds = fc.constantFrom('enter', 'renew', 'renew', 'leave', 'retire', 'retire whole');
@@ -69,6 +72,22 @@ it('a whole file does not wait for ever for reads that began later, and overlap'
     await Promise.resolve();
   }
   expect(whole.frees).toBe(1);
+});
+
+it.each([
+  ['is freed where the cache is full', 2 ** 18, true],
+  ['is left to V8 where all fits, so that nothing is detached', 2 ** 26, false],
+])('what a scan has read ahead %s', async (_, cacheBytes, isFreed) => {
+  const url = `file:${await temporaryDirectory()}`;
+  const rows = Array.from({ length: 200 }, (_, row) => ({ key: `${row}`, value: noise(row, 10_000) }));
+  {
+    await using writer = await open(url, { compaction: 'manual' });
+    await writer.write(rows.map((row) => ({ type: 'put', ...row })));
+  }
+  await using store = await open(url, { compaction: 'manual', cacheBytes });
+  using release = vi.spyOn(SpareMemory.prototype, 'release');
+  expect(await rowsOf(store.scan())).toHaveLength(rows.length);
+  expect(release.mock.calls.some(([bytes]) => bytes.length === 0)).toBe(isFreed);
 });
 
 describe('a scan whose blocks are evicted whenever it waits', () => {

@@ -107,7 +107,10 @@ export class FileReaders {
         if (found !== undefined) onRead?.();
         return found;
       },
-      done: (bytes) => files.done(bytes),
+      done: (bytes, scanned) => {
+        // Once a thread has freed any memory, V8 checks all its arrays: a process whose reads fit the cache need not pay for that.
+        if (scanned !== true || this.#blocks.stats().evictions > 0) files.done(bytes);
+      },
       mayReadEarly: () => files.mayReadEarly,
       distrust: (block) => files.distrust(file, block),
     };

@@ -207,8 +207,8 @@ export class BlockReader {
   }
 
   /** Tells the source that nobody looks at what {@link read} returned any more. */
-  done(bytes: Uint8Array): void {
-    this.#source?.done?.(bytes);
+  done(bytes: Uint8Array, scanned = false): void {
+    this.#source?.done?.(bytes, scanned);
   }
 
   /** Reads the blocks `[first, end)` as {@link read} does, for the sake of `wanted` among them, or joins a read for the same one. */

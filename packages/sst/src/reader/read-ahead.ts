@@ -396,7 +396,7 @@ export class ReadAhead {
 
   #hold(first: number, end: number, bytes: Uint8Array): void {
     if (this.#shared !== undefined) this.#blocks.held.release(this.#shared);
-    if (this.#shared?.isOwn === true) this.#blocks.done(this.#bytes);
+    if (this.#shared?.isOwn === true) this.#blocks.done(this.#bytes, true);
     this.#shared = undefined;
     this.#last = undefined;
     this.firstBlocks = 0;

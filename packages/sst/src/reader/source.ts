@@ -20,6 +20,6 @@ export interface SstSource {
   mayReadEarly?(): boolean;
   /** Told that bytes which it returned are damaged, with the place of the data block if they are one: a source that keeps copies forgets them, and reads again. */
   distrust?(block?: { readonly offset: number; readonly bytes: number }): void;
-  /** Told that nobody looks at the bytes of a read any more; of most of those for `storedBlocks()`, `loadBlocks()`, one row, or a cursor that reads ahead by itself. */
-  done?(bytes: Uint8Array): void;
+  /** Told that nobody looks at the bytes of a read any more; of most of those for `storedBlocks()`, `loadBlocks()` or one row, and of stretches that a cursor has read ahead, which are `scanned`. */
+  done?(bytes: Uint8Array, scanned?: boolean): void;
 }
