@@ -108,8 +108,8 @@ export class ShardScan {
   }
 
   /**
-   * Lets go of the blocks that it has passed, and returns all others that it has. No load may be under way. It takes time for each input, and so does
-   * it in one of as many calls: else it returns `undefined`, as it does amid the versions of a key.
+   * Lets go of the blocks that it has passed, and returns all others that it has. No load may be under way. That takes time for each input, so of
+   * as many calls as there are inputs all but one return `undefined`; so do those amid the versions of a key.
    */
   detach(): Block[] | undefined {
     this.#detachCalls += 1;
